@@ -13,13 +13,13 @@ public interface DataCheck {
 
     /** The state of a copy. */
     enum State {
-        /** It has every acknowledged write. */
+        /** The copy has every acknowledged write. */
         CURRENT,
-        /** It is intact, but may lack acknowledged writes. */
+        /** The copy is intact, but may lack acknowledged writes. */
         OUTDATED,
-        /** It cannot be read: it is being synchronised, or its disk has failed. */
+        /** The copy cannot be read: it is being synchronised, or its disk has failed. */
         INCONSISTENT,
-        /** It has writes that the owner's copy lacks, and the other way round. */
+        /** The copy has writes that the owner's copy lacks, and the other way round. */
         SPLIT_BRAIN
     }
 

@@ -21,7 +21,7 @@ public final class KitException extends Exception {
         TRANSIENT,
         /** Something was sent and its outcome is unknown (timeout, lost reply): check first. */
         INDETERMINATE,
-        /** It will fail again until something changes (permission, configuration, closed gate): no retry. */
+        /** The action will fail again until something changes (permission, configuration, closed gate), so it is not retried. */
         DENIED,
         /** The kit, or what it manages, is broken; local recovery or failover may help. */
         BROKEN,

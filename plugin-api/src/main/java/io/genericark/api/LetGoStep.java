@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *     {@code /sbin/ip addr del 10.0.0.7/32 dev eth0}
  */
 public record LetGoStep(List<String> command) {
-    /** On Linux, on a drive of Windows, or on a share. */
+    /** Matches the beginning of an absolute path on Linux, on a drive of Windows, or on a share. */
     private static final Pattern ABSOLUTE = Pattern.compile("/|[A-Za-z]:[\\\\/]|\\\\\\\\");
 
     /**

@@ -9,9 +9,9 @@ public interface MovePreparation {
 
     /** The part that this node has in a move. */
     enum Side {
-        /** It runs the resource, and will remove it. */
+        /** This node runs the resource, and will remove it. */
         OWNER,
-        /** It will restore the resource. */
+        /** This node will restore the resource. */
         TARGET
     }
 

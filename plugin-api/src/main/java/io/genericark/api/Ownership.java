@@ -19,9 +19,9 @@ public record Ownership(
 
     /** Why a resource is restored. */
     public enum Cause {
-        /** It was out of service. */
+        /** The resource was out of service. */
         START,
-        /** It was last in service on the same node. */
+        /** The resource was last in service on the same node. */
         RESTART,
         /** The last owner released it in good order. */
         SWITCHOVER,

@@ -27,15 +27,15 @@ public record ParameterSpec(
 
     /** Whether a resource must set the parameter. */
     public enum Requirement {
-        /** Must be set. */
+        /** The parameter must be set. */
         REQUIRED,
-        /** May be left out. */
+        /** The parameter may be left out. */
         OPTIONAL
     }
 
     /** A restriction on the value, in addition to its type. */
     public sealed interface Bounds {
-        /** No restriction. */
+        /** Any value of the parameter's type is accepted. */
         record Any() implements Bounds {}
 
         /**
@@ -47,12 +47,12 @@ public record ParameterSpec(
         record Range(long min, long max) implements Bounds {}
 
         /**
-         * One of these values; for LIST, this applies to each element.
+         * Only one of these values is accepted; for LIST, this applies to each element.
          *
          * @param values the accepted values
          */
         record OneOf(List<String> values) implements Bounds {
-            /** Copies. */
+            /** Makes defensive copies of the collections. */
             public OneOf {
                 values = List.copyOf(values);
             }

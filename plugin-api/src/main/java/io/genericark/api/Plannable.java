@@ -22,7 +22,7 @@ public interface Plannable {
      * @param remarks what was found and would not be changed, and why (routes that belong to others, unreachable regions)
      */
     record Plan(List<Step> steps, List<String> remarks) {
-        /** Copies. */
+        /** Makes defensive copies of the collections. */
         public Plan {
             steps = List.copyOf(steps);
             remarks = List.copyOf(remarks);

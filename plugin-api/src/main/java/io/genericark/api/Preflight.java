@@ -40,8 +40,8 @@ public interface Preflight {
         /** {@code restore} would fail. */
         ERROR,
         /**
-         * Another machine has it, such as an address. The node reports {@link #OK} if the resource is in service on another node,
-         * otherwise {@link #UNKNOWN}.
+         * Another machine holds something that the resource needs, such as an address. The node reports {@link #OK} if the
+         * resource is in service on another node, otherwise {@link #UNKNOWN}.
          *
          * @since 0.3.0
          */

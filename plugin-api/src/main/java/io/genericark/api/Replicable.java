@@ -87,7 +87,7 @@ public interface Replicable {
      * @param standbys those that are connected
      */
     record Status(Position position, String unit, Acknowledgers acknowledgers, List<Standby> standbys) {
-        /** Copies. */
+        /** Makes defensive copies of the collections. */
         public Status {
             standbys = List.copyOf(standbys);
         }
@@ -112,12 +112,12 @@ public interface Replicable {
             boolean create,
             boolean rebuild,
             String secret) {
-        /** Copies. */
+        /** Makes defensive copies of the collections. */
         public Context {
             addresses = Map.copyOf(addresses);
         }
 
-        /** Without the secret. */
+        /** Names the term, but not the secret. */
         @Override
         public String toString() {
             return "replication in term " + term;

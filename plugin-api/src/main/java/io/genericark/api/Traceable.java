@@ -17,9 +17,9 @@ public interface Traceable {
 
     /** Where a trace ended. */
     enum Verdict {
-        /** At this node. */
+        /** The path ends at this node. */
         REACHES_THIS_NODE,
-        /** At another owner of the VIP, such as another node's interface. */
+        /** The path ends at another owner of the VIP, such as another node's interface. */
         REACHES_ANOTHER,
         /** Nowhere. */
         LOST,
@@ -36,7 +36,7 @@ public interface Traceable {
      * @param reason the verdict in one sentence
      */
     record Trace(String from, List<Hop> hops, Verdict verdict, String reason) {
-        /** Copies. */
+        /** Makes defensive copies of the collections. */
         public Trace {
             hops = List.copyOf(hops);
         }

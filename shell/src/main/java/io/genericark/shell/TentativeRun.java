@@ -32,7 +32,7 @@ final class TentativeRun implements Time {
     /** The heap of a node is small. */
     static final int MOST_RESOURCES = 500;
 
-    /** Of the texts in the state, of which the output may hold several copies. */
+    /** The most bytes of text in the state for which a node runs a command itself: the output may hold several copies of them. */
     static final int MOST_BYTES = 512 * 1024;
 
     private enum State {
@@ -89,7 +89,7 @@ final class TentativeRun implements Time {
         }
     }
 
-    /** False if it is too late. The client is told even if there is no output yet. */
+    /** Commits the node to running the command, and tells the client even if there is no output yet. False if the run was abandoned. */
     private synchronized boolean begin() {
         if (state == State.TENTATIVE) {
             state = State.BEGUN;
@@ -98,7 +98,7 @@ final class TentativeRun implements Time {
         return state == State.BEGUN;
     }
 
-    /** False if it is too late. */
+    /** Gives up the run in the node. Returns false if it has already begun. */
     private synchronized boolean abandon() {
         if (state == State.TENTATIVE) {
             state = State.ABANDONED;
@@ -132,7 +132,7 @@ final class TentativeRun implements Time {
                 || StateSize.resources(state) + StateSize.reports(state) > MOST_BYTES;
     }
 
-    /** These run no kit, and their answers grow only with the cluster's state. */
+    /** Whether a request runs no kit, and has an answer that grows only with the cluster's state. */
     private static boolean isCheap(AdminRequest request) {
         return request instanceof AdminRequest.GetSnapshot
                 || request instanceof AdminRequest.Checks
@@ -141,7 +141,7 @@ final class TentativeRun implements Time {
                 || request instanceof AdminRequest.OneOperation;
     }
 
-    /** After the first change, the answer is no. */
+    /** Leaves the command to the client, which can ask the user. After the first change that is too late, and the answer is no. */
     private Optional<String> askUser(String question) {
         leaveToClient();
         return Optional.empty();

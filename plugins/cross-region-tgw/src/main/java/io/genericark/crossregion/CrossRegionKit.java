@@ -76,7 +76,10 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
 
     static final int WRITES_PER_SECOND = 5;
 
-    /** More than EC2 allows one place at once, and few enough for a small machine to finish within the longest call. */
+    /**
+     * The most concurrent calls: more than EC2 allows one place at once, and few enough for a small machine to finish
+     * within the longest call.
+     */
     private static final int WIDTH = 96;
 
     private final TopologyObserver observer = new TopologyObserver();
@@ -295,7 +298,10 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
         return where -> node.ec2(settings.node(), where.region(), where.role(), bounds);
     }
 
-    /** This instance's own interface exists as long as the instance runs, so the region or the endpoint must be wrong. */
+    /**
+     * Adds the lost routes to an observation. Fails if it lacks this instance's own interface: that always exists, so the
+     * region or the endpoint must be wrong.
+     */
     private Observation checked(KitContext ctx, Observation seen) throws KitException {
         CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         if (seen.own().isEmpty() && settings.node().eni().isEmpty()) {

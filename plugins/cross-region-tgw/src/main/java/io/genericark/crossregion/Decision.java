@@ -47,7 +47,7 @@ record Decision(PlanRequest request, Plan plan, List<VipChange> withheld, Topolo
         return of(wanted, seen, own, seen.topology());
     }
 
-    /** The same, with a different topology of the same places. */
+    /** Decides the plan on the given topology, which covers the same places as the observed one. */
     static Decision of(CrossRegionSettings wanted, Observation seen, Eni own, Topology topology) {
         PlanRequest all = new PlanRequest(wanted.vips(), own.id(), wanted.scope());
         Plan everywhere = Plan.of(all, topology);

@@ -15,7 +15,7 @@ final class UnreadClients {
 
     private UnreadClients() {}
 
-    /** The same place, with a reason that also names the networks that the gateways which were read route to it. */
+    /** A copy of the place whose reason also names the networks that the gateways which were read route to it. */
     static UnreadPlace named(UnreadPlace place, Topology topology) {
         List<String> networks = topology.read().stream().anyMatch(place::is) ? List.of() : networks(place, topology);
         String more = networks.size() > MOST_NAMED ? " and " + (networks.size() - MOST_NAMED) + " more" : "";
@@ -28,7 +28,10 @@ final class UnreadClients {
                 place.reason() + "; clients there" + named + " may not reach this node");
     }
 
-    /** Default routes name no network, and host routes are those of VIPs. */
+    /**
+     * The networks that are routed to an unread place. Default routes are left out because they name no network, and host
+     * routes because they are VIPs.
+     */
     private static List<String> networks(UnreadPlace place, Topology topology) {
         Set<AttachmentId> peerings = topology.attachments().stream()
                 .filter(it -> it instanceof Attachment.Peering peering

@@ -82,7 +82,7 @@ record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules a
         return faults((path, vip) -> isAsked(index, path.source(), vip) || isLostInGateway(index, path), here, tag);
     }
 
-    /** The same for every source, and the places that could not be read. */
+    /** The faults of the paths from every source, and a finding for each place that could not be read. */
     List<Preflight.Finding> allFaults(ServiceState here, String tag) {
         List<Preflight.Finding> all = new ArrayList<>(faults((_, _) -> true, here, tag));
         topology.unread()

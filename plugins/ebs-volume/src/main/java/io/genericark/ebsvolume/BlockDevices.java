@@ -109,7 +109,7 @@ record BlockDevices(Path root) {
                 : Optional.empty();
     }
 
-    /** None if the directory does not exist: devices come and go while they are read. */
+    /** The entries whose names match, sorted. Empty if the directory does not exist: devices come and go while they are read. */
     private static List<Path> entries(Path directory, String names) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(it -> name(it).matches(names)).sorted().toList();
@@ -118,7 +118,7 @@ record BlockDevices(Path root) {
         }
     }
 
-    /** Empty if the file does not exist, or no longer does. Mount points need not be valid UTF-8. */
+    /** A file's text; empty if it does not exist, or no longer does. Invalid UTF-8, which a mount point may contain, is tolerated. */
     private static String text(Path file) throws IOException {
         try {
             return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);

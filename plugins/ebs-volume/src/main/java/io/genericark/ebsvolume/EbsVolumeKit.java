@@ -45,7 +45,7 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
             new ActionTimeouts(
                     Duration.ofMinutes(5), Duration.ofSeconds(20), Duration.ofSeconds(10), Duration.ofMinutes(2)));
 
-    /** For the read before a planned move, and again for the checks. The service still runs meanwhile. */
+    /** The time limit for the read before a planned move, and again for the checks. The service still runs meanwhile. */
     private static final Duration LONGEST_STEP = Duration.ofSeconds(10);
 
     private static final String END_THE_USE = "unmount it, or deactivate what holds it, such as an LVM volume group";

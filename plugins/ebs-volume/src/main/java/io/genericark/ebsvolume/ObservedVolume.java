@@ -75,7 +75,7 @@ record ObservedVolume(
     enum Phase {
         ATTACHING,
         ATTACHED,
-        /** Also EC2's {@code busy}: the instance does not release the volume. */
+        /** The volume is being detached. This includes EC2's {@code busy}, where the instance does not release it. */
         DETACHING
     }
 

@@ -73,7 +73,10 @@ record Refusals(VolumeSettings wanted, ObservedVolume seen) {
                                 + stranger + "`"));
     }
 
-    /** Another node may have changed the data since, so what the kernel remembers of it must go first. */
+    /**
+     * The refusal while a detached volume is still in use here: another node may have changed the data, so what the kernel
+     * caches must go first.
+     */
     KitException stillUsed(String uses) {
         return new KitException(
                 Kind.BROKEN,

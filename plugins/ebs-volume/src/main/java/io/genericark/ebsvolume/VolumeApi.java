@@ -49,7 +49,7 @@ record VolumeApi(Ec2Calls ec2) {
                         "correct the parameters volume and region"));
     }
 
-    /** Those of the instances that EC2 knows, by id. */
+    /** Describes these instances, by id. Those that EC2 does not know are left out. */
     Map<String, ObservedVolume.Instance> instances(Collection<String> ids) throws KitException {
         Filter filter = Filter.builder().name("instance-id").values(ids).build();
         return ec2

@@ -102,7 +102,10 @@ final class VolumePlan {
         return pending(steps);
     }
 
-    /** Never from this instance: after a forced detachment, it may be unable to attach the volume until it reboots. */
+    /**
+     * Whether an attachment has been detaching for long enough to force it. Never true for this instance, which might be
+     * unable to attach the volume again until it reboots.
+     */
     private boolean mayForce(Attachment attachment) {
         boolean off =
                 observed.instance(attachment.instance()).filter(Instance::isOff).isPresent();

@@ -19,7 +19,7 @@ record Ec2FencingSettings(String instance, Shutdown shutdown, boolean startsAgai
 
     /** How the instance is stopped. */
     enum Shutdown {
-        /** At once, as if its power was cut. */
+        /** Stops the instance at once, as if its power was cut. */
         HARD,
         /** EC2 waits some minutes for its operating system, then stops it anyway. */
         GRACEFUL

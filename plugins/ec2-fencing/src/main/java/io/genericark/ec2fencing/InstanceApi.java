@@ -23,7 +23,7 @@ record InstanceApi(Ec2Calls ec2, String instance) {
     /** What EC2 says about the instance. */
     record ObservedInstance(InstanceStateName state, DeviceType rootDevice, boolean isSpot) {}
 
-    /** Empty if EC2 knows no such instance in the region, or does not show it to this caller. */
+    /** Describes the instance; empty if EC2 knows none with this id in the region, or does not show it to this caller. */
     Optional<ObservedInstance> find() throws KitException {
         return ec2.read(
                 "ec2:DescribeInstances",

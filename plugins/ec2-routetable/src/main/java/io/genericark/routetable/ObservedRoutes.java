@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  */
 record ObservedRoutes(String region, Interface own, List<CidrBlock> vpcBlocks, List<Table> tables, Set<VipRoute> lost) {
 
-    /** The same without earlier observations to compare with. */
+    /** Creates an observation that has no earlier one to compare with. */
     ObservedRoutes(String region, Interface own, List<CidrBlock> vpcBlocks, List<Table> tables) {
         this(region, own, vpcBlocks, tables, Set.of());
     }
@@ -77,7 +77,7 @@ record ObservedRoutes(String region, Interface own, List<CidrBlock> vpcBlocks, L
             Map<String, String> tags,
             List<Route> routes,
             List<KitException> unreadLists) {
-        /** Of routes for the same block, AWS prefers a static one, then that of a prefix list. */
+        /** Orders routes for the same block as AWS prefers them: a static one first, then one for a prefix list. */
         private static final Comparator<Route> PREFERRED_FIRST = Comparator.comparing(Route::origin)
                 .thenComparing(route -> route.list().isPresent());
 
@@ -170,7 +170,7 @@ record ObservedRoutes(String region, Interface own, List<CidrBlock> vpcBlocks, L
         lost = Set.copyOf(lost);
     }
 
-    /** The same, knowing that these routes were there before. */
+    /** A copy that knows these routes as lost: an earlier observation had them. */
     ObservedRoutes without(Set<VipRoute> routes) {
         return new ObservedRoutes(region, own, vpcBlocks, tables, routes);
     }

@@ -87,7 +87,10 @@ final class RoutePlan {
         return unclear ? ServiceState.UNKNOWN : ServiceState.OUT_OF_SERVICE;
     }
 
-    /** The same, with what the interface needs to accept packets to a VIP. Until then AWS drops them all. */
+    /**
+     * Adds to the route changes what the interface needs to accept packets to a VIP. While its source/dest check is on, AWS
+     * drops them all.
+     */
     private static Reconciliation<RouteChange> accepted(
             RouteTableSettings wanted, ObservedRoutes observed, Reconciliation<RouteChange> routes) {
         if (!leads(routes) || observed.own().sourceDestCheck() == SourceDestCheck.OFF) {

@@ -119,7 +119,7 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
         return DryRuns.of(ctx.timeLeft(), attempts);
     }
 
-    /** If the check is off already, a refusal only matters if it is switched on later. */
+    /** The severity of a refused dry run. If the source/dest check is off already, a refusal to switch it off is only a warning. */
     private static Severity whenRefused(RouteChange write, ObservedRoutes observed) {
         return write instanceof RouteChange.SwitchOffSourceDestCheck
                         && observed.own().sourceDestCheck() == ObservedRoutes.SourceDestCheck.OFF
@@ -174,7 +174,7 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
                 node.ec2(settings.node(), region, bounds), node.ec2(settings.node(), region, settings.role(), bounds));
     }
 
-    /** The same calls as dry runs. */
+    /** The kit's EC2 calls, all sent as dry runs. */
     private VpcApi trial(KitContext ctx, RouteTableSettings settings, String region) throws KitException {
         CallBounds bounds = CallBounds.of(ctx);
         return new VpcApi(
@@ -182,7 +182,7 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
                 node.ec2Trial(settings.node(), region, settings.role(), bounds));
     }
 
-    /** This instance's own interface exists as long as the instance runs, so the region or the endpoint must be wrong. */
+    /** Fails if the missing interface is this instance's own: that always exists, so the region or the endpoint must be wrong. */
     private static void checkRegion(RouteTableSettings settings, ObservedRoutes.Interface own, String region)
             throws KitException {
         if (settings.node().eni().isEmpty()) {

@@ -53,7 +53,7 @@ final class RouteTrial {
                 : Optional.empty();
     }
 
-    /** Those of them whose routes seem to lead to this node already. */
+    /** The trial writes to the routes that seem to lead to this node already. */
     static List<RouteChange> rewrites(RouteTableSettings wanted, ObservedRoutes observed) {
         return writes(wanted, observed).stream()
                 .<RouteChange>flatMap(write -> write instanceof RouteChange.ReplaceRoute it

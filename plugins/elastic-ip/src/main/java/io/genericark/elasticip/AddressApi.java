@@ -89,7 +89,7 @@ record AddressApi(Ec2Calls ec2) {
                 .isEmpty();
     }
 
-    /** The association of an interface is that of its primary address. */
+    /** Converts a private address. The primary address falls back on the association of its interface. */
     private static ObservedAddresses.PrivateIp privateIp(NetworkInterfacePrivateIpAddress ip, NetworkInterface of) {
         Optional<NetworkInterfaceAssociation> association = Optional.ofNullable(ip.association())
                 .or(() -> Optional.ofNullable(of.association()).filter(it -> Boolean.TRUE.equals(ip.primary())));

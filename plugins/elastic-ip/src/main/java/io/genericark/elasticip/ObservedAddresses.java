@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 record ObservedAddresses(String region, Interface own, List<Address> addresses, Optional<String> known) {
 
-    /** The same without earlier observations. */
+    /** Creates an observation that knows of no earlier one. */
     ObservedAddresses(String region, Interface own, List<Address> addresses) {
         this(region, own, addresses, Optional.empty());
     }
@@ -25,7 +25,7 @@ record ObservedAddresses(String region, Interface own, List<Address> addresses, 
         addresses = List.copyOf(addresses);
     }
 
-    /** The same, knowing which allocation was meant before. */
+    /** A copy that knows which allocation was meant before. */
     ObservedAddresses knowing(Optional<String> allocation) {
         return new ObservedAddresses(region, own, addresses, allocation);
     }
@@ -67,7 +67,7 @@ record ObservedAddresses(String region, Interface own, List<Address> addresses, 
                     .isPresent();
         }
 
-        /** Its association, for messages. */
+        /** Where the address is associated, for messages. */
         String place() {
             return association.map(Association::toString).orElse("nowhere");
         }

@@ -41,7 +41,7 @@ record Commands(List<String> before, List<Path> directories) {
 
     /** A command that has finished by itself. */
     record Ended(int exit, String out, String err) {
-        /** Its output, in one line. */
+        /** The command's output in one line, or its exit code if it printed nothing. */
         String said() {
             String text = (err + " " + out).strip().replaceAll("\\s+", " ");
             return text.isEmpty() ? "exit code " + exit : text;
@@ -155,7 +155,7 @@ record Commands(List<String> before, List<Path> directories) {
         return task;
     }
 
-    /** On a busy machine, the thread that reads may need as long as the command. */
+    /** Waits for a command's whole output. On a busy machine, the reading thread may need as long as the command. */
     private static String whole(FutureTask<String> output, Call call)
             throws InterruptedException, ExecutionException, TimeoutException {
         return output.get(call.limit().toNanos(), TimeUnit.NANOSECONDS);

@@ -16,17 +16,16 @@ record Decision(Presence presence, List<IpChange> changes, Optional<KitException
 
     /** The state of the address. */
     enum Presence {
-        /** In use on the right interface. */
+        /** The address is in use on the right interface. */
         IN_SERVICE,
         /** Assigned, but the kernel is still checking whether another host has it. */
         SETTLING,
         /** Assigned, but not used, because the kernel found that another host has it. */
         DUPLICATE,
-        /** Not assigned. */
+        /** The address is not assigned. */
         ABSENT
     }
 
-    /** Copies. */
     Decision {
         changes = List.copyOf(changes);
     }

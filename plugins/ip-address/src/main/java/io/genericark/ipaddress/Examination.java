@@ -21,7 +21,7 @@ import java.util.Optional;
 /** Checks what a restore needs: programs, permissions, the interface, and a free address. For one thread. */
 final class Examination {
 
-    /** No interface ever has this address, so removing it only tests the permission. */
+    /** An address that no interface ever has, so that removing it only tests the permission. */
     private static final String NOBODYS = "0.0.0.0/32";
 
     private final Commands commands;
@@ -61,7 +61,7 @@ final class Examination {
         return wanted.announcements() > 0 || wanted.duplicateCheck() == Check.ON;
     }
 
-    /** There are two different programs named arping, with different options. */
+    /** Checks that a program can be run. For arping it must be the one from iputils: another of that name has different options. */
     private void program(String name) {
         try {
             Ended version = commands.run(call("the program " + name), name, name.equals("sysctl") ? "--version" : "-V");

@@ -60,7 +60,7 @@ record Ip(InetAddress value) {
         return "\"" + text + "\" is not an IP address";
     }
 
-    /** With {@code ::} for zeros, as in the output of {@code ip}. */
+    /** The address with {@code ::} for zeros, as in the output of {@code ip}. */
     @Override
     public String toString() {
         return value.getHostAddress().replaceFirst("(^|:)0(:0)+(:|$)", "::");

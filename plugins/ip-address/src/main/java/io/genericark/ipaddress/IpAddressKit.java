@@ -174,7 +174,10 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
                 : Optional.empty();
     }
 
-    /** Also checks on the network whether another host has an IPv4 address that is in service here. This only causes a warning. */
+    /**
+     * Runs the usual check, and asks the network whether another host has an IPv4 address that is in service here. That
+     * only causes a warning.
+     */
     @Override
     public Health deepCheck(KitContext ctx) throws KitException {
         IpSettings wanted = IpSettings.of(ctx.parameters());

@@ -106,12 +106,12 @@ record IpSettings(
                 Math.toIntExact(given.integer("announce")));
     }
 
-    /** The same for one interface. */
+    /** A copy that names this interface. */
     IpSettings on(String name) {
         return new IpSettings(mode, ip, prefix, Optional.of(name), label, linkCheck, duplicateCheck, announcements);
     }
 
-    /** The same for an address whose other holder is known. */
+    /** A copy without the duplicate check, for an address whose other holder is known. */
     IpSettings withoutDuplicateCheck() {
         return new IpSettings(mode, ip, prefix, link, label, linkCheck, Check.OFF, announcements);
     }

@@ -72,7 +72,7 @@ final class LostHolderWatch {
         return isAnnouncing;
     }
 
-    /** Nothing is announced after this has returned. */
+    /** Stops the watch and waits for its thread, so that nothing is announced after this has returned. */
     void end() throws InterruptedException {
         thread.interrupt();
         thread.join();

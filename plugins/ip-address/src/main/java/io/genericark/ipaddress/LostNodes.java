@@ -46,7 +46,7 @@ record LostNodes(Map<String, List<String>> hosts, Optional<String> lastOwner) {
     }
 
     /**
-     * Not known to be a lost node.
+     * The address is held by a host that is not known to be a lost node.
      *
      * @param suspects the lost nodes that could not be ruled out
      */

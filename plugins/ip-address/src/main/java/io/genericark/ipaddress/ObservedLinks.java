@@ -74,7 +74,7 @@ record ObservedLinks(List<Link> links, Kernel kernel) {
             return assignments.stream().anyMatch(it -> ip.isIn(it.ip(), it.prefix()));
         }
 
-        /** Its assignments of this address; IPv4 allows one for each prefix length. */
+        /** The assignments of this address to the interface; IPv4 allows one for each prefix length. */
         List<Assignment> assignments(Ip ip) {
             return assignments.stream().filter(it -> it.ip().equals(ip)).toList();
         }
@@ -82,17 +82,17 @@ record ObservedLinks(List<Link> links, Kernel kernel) {
 
     /** The kernel's flags for an address on an interface. */
     enum State {
-        /** Another address of the same subnet is the first; this one may be deleted with it. On Windows: never chosen as a source. */
+        /** The address is not the first of its subnet, and may be deleted with the first. On Windows, it is never chosen as a source. */
         SECONDARY,
         /** Assigned by DHCP or a router, for a limited time. */
         DYNAMIC,
-        /** Not globally valid, such as a link-local address. */
+        /** The address is not globally valid, such as a link-local one. */
         LOCAL,
         /** A temporary address for privacy. */
         TEMPORARY,
         /** The kernel is still checking whether another host has it. */
         TENTATIVE,
-        /** Another host has it. */
+        /** Another host has the same address. */
         DUPLICATE
     }
 

@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
  */
 sealed interface Placement {
 
-    /** On this interface, with this prefix length. */
+    /** The address belongs on this interface, with this prefix length. */
     record Place(Link link, Ip ip, int prefix) implements Placement {}
 
-    /** On no interface, for this reason. */
+    /** The address can go on no interface, because of this obstacle. */
     record Nowhere(KitException obstacle) implements Placement {}
 
     static Placement of(IpSettings wanted, ObservedLinks observed) {

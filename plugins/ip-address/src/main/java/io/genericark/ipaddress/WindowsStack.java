@@ -63,7 +63,7 @@ record WindowsStack(NetworkAdapters windows) implements IpStack {
         return new LetGoStep(NetworkAdapters.releaseStep(ip.value()));
     }
 
-    /** None if it has been renamed or unplugged since the plan; the next read shows that. */
+    /** The adapters with this name. None if it has been renamed or unplugged since the plan; the next read shows that. */
     private List<Adapter> named(String link) throws IOException {
         return windows.adapters().stream().filter(it -> it.name().equals(link)).toList();
     }

@@ -86,7 +86,7 @@ record NlbHealthSettings(Reply reply, Duration waitForProbe, Optional<Group> gro
                     given.find("imds"));
         }
 
-        /** Its name, for messages. */
+        /** The name within the ARN, for messages. */
         @Override
         public String toString() {
             return arn.split("/", -1)[1];

@@ -15,7 +15,10 @@ final class PortHolder {
 
     private PortHolder() {}
 
-    /** Its name and process id; empty if there is none, or this user cannot see it. Blocks for some seconds at most. */
+    /**
+     * The name and id of the process that listens on a port; empty if there is none, or this user cannot see it. Blocks for
+     * some seconds at most.
+     */
     static Optional<String> of(int port) {
         try {
             Process ss = new ProcessBuilder("ss", "-Hltnp", "sport", "=", ":" + port)

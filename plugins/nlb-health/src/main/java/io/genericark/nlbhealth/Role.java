@@ -24,7 +24,7 @@ record Role(Optional<Replica> replica) {
     /** An answer to a probe. */
     record Answer(int status, String body) {}
 
-    /** Empty if the primary answers as it does without roles. A standby refuses such probes. */
+    /** The answer to a probe of this path. Empty if the primary answers it as it does without roles; a standby refuses such probes. */
     Optional<Answer> answer(String path, @Nullable String query) {
         if (replica.isEmpty()) {
             return Optional.of(new Answer(path.equals("/replica") ? 503 : 200, "primary"))

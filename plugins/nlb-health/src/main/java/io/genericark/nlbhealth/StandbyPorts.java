@@ -29,7 +29,7 @@ final class StandbyPorts {
         this.pause = pause;
     }
 
-    /** From now on probes are answered for this state of the copy. Blocks if the port has to be opened. */
+    /** Answers probes with this state of the copy from now on. Blocks if the port has to be opened. */
     void renew(KitContext ctx, Reply reply, Replica replica) throws KitException {
         String tag = ctx.tag();
         Role role = new Role(Optional.of(replica));

@@ -42,11 +42,11 @@ record ObservedInterface(String region, Interface own, Location location, Metada
 
     /** Where the address is, according to EC2. */
     sealed interface Location {
-        /** On this node's interface. */
+        /** The address is on this node's interface. */
         record Here() implements Location {}
 
         /**
-         * On another interface of the VPC, or on none.
+         * The address is on another interface of the VPC, or on none.
          *
          * @param subnet the block of this node's subnet
          */
@@ -55,7 +55,7 @@ record ObservedInterface(String region, Interface own, Location location, Metada
 
     /** What the metadata service says about this node's interface. */
     sealed interface Metadata {
-        /** Its addresses; none if the interface is not one of this instance. */
+        /** The addresses that the metadata service lists for the interface; none if it does not belong to this instance. */
         record Addresses(List<IpAddress> listed) implements Metadata {}
 
         /** The service did not answer. */

@@ -100,7 +100,10 @@ public final class PrivateIpKit extends Ec2Kit<ObservedInterface, AddressChange>
                 metadata(PrivateIpSettings.of(ctx.parameters()), observed.own()));
     }
 
-    /** With the parameters eni and region, the kit works without the metadata service. */
+    /**
+     * Reads the interface's addresses from the metadata service. A failure is no error: with the parameters eni and region,
+     * the kit works without that service.
+     */
     private Metadata metadata(PrivateIpSettings settings, ObservedInterface.Interface own) {
         try {
             return new Metadata.Addresses(node.addressesOf(settings.node(), own.mac()));

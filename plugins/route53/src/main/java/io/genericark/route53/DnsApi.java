@@ -146,7 +146,7 @@ record DnsApi(String region, Route53Client client, CallBounds bounds, Turn turn)
                 .changeInfo());
     }
 
-    /** Only the text of the error says whether the record had changed or the batch itself is invalid. */
+    /** Converts a refused batch. Only the error's text says whether the record had changed or the batch itself is invalid. */
     private static KitException refusal(String what, InvalidChangeBatchException refused) {
         String text = refused.messages().isEmpty()
                 ? String.valueOf(refused.awsErrorDetails().errorMessage())

@@ -24,7 +24,7 @@ record RecordSet(DnsName name, String type, long ttlSeconds, List<String> values
          */
         record Routed(String text) implements Kind {}
 
-        /** Another name. */
+        /** An alias record, which points to another name. */
         record Alias(String target) implements Kind {}
     }
 
@@ -56,7 +56,7 @@ record RecordSet(DnsName name, String type, long ttlSeconds, List<String> values
         }
     }
 
-    /** Its values, for messages. */
+    /** The record's values, for messages. */
     String text() {
         return String.join(", ", values);
     }

@@ -120,7 +120,7 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
         return clients.clockFindings();
     }
 
-    /** Also reads the address of this instance, if the metadata service is at the address set in the environment. */
+    /** Warms up the clients, and reads this instance's address from the metadata service at the endpoint that the environment gives. */
     @Override
     protected void warmUp(WarmUpClients aws) throws KitException {
         Route53WarmUp.run(aws);

@@ -33,10 +33,10 @@ record Route53Settings(
 
     /** How an operator names a zone. */
     sealed interface ZoneName {
-        /** By its id. */
+        /** A hosted zone that is given by its id. */
         record Id(String value) implements ZoneName {}
 
-        /** By its name, and by its visibility if several zones have that name. */
+        /** A hosted zone that is given by its name, and by its visibility if several zones have that name. */
         record Name(DnsName value, Optional<Zone.Visibility> visibility) implements ZoneName {}
     }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record AdminAccess(
         Path socket, Optional<String> adminGroup, Optional<String> operatorGroup, Optional<String> readGroup) {
-    /** Without operators. */
+    /** Creates the access rules without a group of operators. */
     public AdminAccess(Path socket, Optional<String> adminGroup, Optional<String> readGroup) {
         this(socket, adminGroup, Optional.empty(), readGroup);
     }

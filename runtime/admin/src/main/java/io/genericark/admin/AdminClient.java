@@ -62,7 +62,7 @@ public final class AdminClient implements AutoCloseable {
         return next();
     }
 
-    /** Has the node run a command, and returns the first reply. Earlier versions answer with a failure. */
+    /** Asks the node to run a command, and returns the first reply. Nodes of earlier versions answer with a failure. */
     public AdminReply run(AdminRequest.Run command) throws IOException {
         send(RunJson.line(command));
         return nextOfRun();

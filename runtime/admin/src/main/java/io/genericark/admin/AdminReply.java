@@ -110,17 +110,17 @@ public sealed interface AdminReply {
             warnings = List.copyOf(warnings);
         }
 
-        /** Without warnings. */
+        /** Creates a list that has no warnings. */
         public KitList(List<Kit> kits, List<RefusedKit> refused, List<KitFamily> families, List<UnloadedKit> unloaded) {
             this(kits, refused, families, unloaded, List.of());
         }
 
-        /** With all kits loaded. */
+        /** Creates a list in which all kits are loaded. */
         public KitList(List<Kit> kits, List<RefusedKit> refused, List<KitFamily> families) {
             this(kits, refused, families, List.of());
         }
 
-        /** Of the loaded and the unloaded kits, sorted. */
+        /** The names of the loaded and the unloaded kits, sorted. */
         public List<String> names() {
             return Stream.concat(kits.stream().map(Kit::name), unloaded.stream().map(UnloadedKit::name))
                     .sorted()
@@ -297,14 +297,14 @@ public sealed interface AdminReply {
         BAD_REQUEST,
         /** No majority was reached; nothing was done. */
         NO_QUORUM,
-        /** It may have been done, or may be done later; check. */
+        /** The request may have been carried out, or may be carried out later; the caller has to check. */
         UNKNOWN,
         NOT_FOUND,
-        /** It is not possible here; the text says why. Nothing was done. */
+        /** The request is not possible here; the text says why. Nothing was done. */
         REFUSED,
-        /** This user may not do that; the text says who may. Nothing was done. */
+        /** This user may not make the request; the text says who may. Nothing was done. */
         NOT_PERMITTED,
-        /** This node cannot do that now. */
+        /** This node cannot serve the request at the moment. */
         UNAVAILABLE
     }
 
@@ -436,7 +436,7 @@ public sealed interface AdminReply {
             kits = List.copyOf(kits);
         }
 
-        /** Of one node, and without a previous version. */
+        /** Describes a plugin that is installed on one node only and has no previous version. */
         public Plugin(
                 String id,
                 String version,

@@ -217,7 +217,7 @@ public sealed interface AdminRequest {
     /** Which preflights to run. */
     enum Scope {
         ALL,
-        /** Those whose kits use AWS. */
+        /** Only the preflights of resources whose kits use AWS. */
         AWS
     }
 
@@ -234,7 +234,7 @@ public sealed interface AdminRequest {
      */
     record ChangePlugin(PluginChange change, String subject) implements AdminRequest {}
 
-    /** The same with options, which earlier versions do not know. */
+    /** A plugin change with options. It is a request of its own, because earlier versions do not know the options. */
     record ChangePluginWith(ChangePlugin change, PluginOptions options) implements AdminRequest {}
 
     /**
@@ -279,7 +279,7 @@ public sealed interface AdminRequest {
         UNINSTALL,
         ROLLBACK;
 
-        /** As people say it. */
+        /** The name in lower case, as it appears in commands and messages. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }

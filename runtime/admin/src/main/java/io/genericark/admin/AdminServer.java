@@ -130,7 +130,7 @@ public final class AdminServer implements AutoCloseable {
 
     /** A local socket for one group, and the thread that accepts its clients. */
     private static final class AdminSocket implements AutoCloseable {
-        /** Without file descriptors, each attempt to accept fails at once. */
+        /** The pause after a failed accept. Without file descriptors, each attempt fails at once. */
         private static final Duration AFTER_A_FAILURE = Duration.ofMillis(200);
 
         private final Path path;

@@ -29,14 +29,14 @@ public record DisruptionBudget(ClusterState state, NodeReport report) {
 
     public record Now() implements Answer {}
 
-    /** Not yet: for example, other voters have to come back first. */
+    /** The disruption is not allowed yet: for example, other voters have to come back first. */
     public record Later(Message why, String next) implements Answer {
         public Later(String why, String next) {
             this(Message.of(why), next);
         }
     }
 
-    /** Not even when all others run. */
+    /** The disruption is not allowed even when all other nodes run. */
     public record Never(String why, String next) implements Answer {}
 
     /** Whether this node may be stopped. */

@@ -41,7 +41,7 @@ final class LoginTokens {
         return token;
     }
 
-    /** Empty if the token is wrong, used or too old. */
+    /** Uses up a login token and returns its user; empty if the token is wrong, used or too old. */
     synchronized Optional<AdminReply.User> redeem(String token) {
         return Optional.ofNullable(issued.remove(token))
                 .filter(found -> nanos.getAsLong() - found.atNanos() < VALID_FOR.toNanos())

@@ -36,7 +36,7 @@ public enum Permission {
         return withFullAccess.resolveSibling(withFullAccess.getFileName() + suffix);
     }
 
-    /** That of the best socket that this process may use; {@link #READ}, too, if there is none. */
+    /** The permission of the most privileged socket that this process may connect to; {@link #READ} if there is none. */
     public static Permission ofThisProcess(Path withFullAccess) {
         return Stream.of(CHANGE, OPERATE)
                 .filter(each -> LocalSockets.CURRENT.mayConnect(each.socket(withFullAccess)))

@@ -34,7 +34,7 @@ final class RunJson {
         return line.toString();
     }
 
-    /** Any reply but output and the exit code is a failure. */
+    /** Parses a reply to a command that the node runs. Any reply but output and the exit code is a failure. */
     static AdminReply reply(String line) {
         var fields = new HashMap<String, String>();
         try (var json = JSON.createParser(ObjectReadContext.empty(), line)) {

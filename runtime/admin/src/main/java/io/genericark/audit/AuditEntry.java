@@ -16,9 +16,9 @@ public record AuditEntry(
         DONE,
         /** Nothing was done; the answer says why. */
         REFUSED,
-        /** This user may not do that; nothing was done. */
+        /** The user was not permitted to make the request; nothing was done. */
         NOT_PERMITTED,
-        /** It may have been done, or may be done later. */
+        /** The request may have been carried out, or may be carried out later. */
         UNKNOWN
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public final class CommandDescription {
     private CommandDescription() {}
 
-    /** Empty for the commands that only nodes submit. */
+    /** Describes an operator's command for the audit log; empty for the commands that only nodes submit. */
     public static String of(Command command) {
         return command instanceof Command.OperatorCommand asked ? describe(asked) : "";
     }

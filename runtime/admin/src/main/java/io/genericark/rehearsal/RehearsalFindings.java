@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record RehearsalFindings(List<String> plan, List<Diagnostic> problems, List<Diagnostic> unchecked) {
     public static final RehearsalFindings NONE = new RehearsalFindings(List.of(), List.of(), List.of());
 
-    /** Among {@code unchecked} when the kit could not make its plan. */
+    /** The entry in {@code unchecked} that says that the kit could not make its plan. */
     public static final Message PLAN = Message.of(MessageCode.PLAN_NOT_REHEARSED);
 
     public RehearsalFindings {

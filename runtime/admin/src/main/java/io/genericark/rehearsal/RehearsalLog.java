@@ -17,7 +17,7 @@ import java.util.TreeMap;
 public record RehearsalLog(SortedMap<Tag, RehearsalComparison> resources, List<RehearsalDay> days) {
     public static final RehearsalLog EMPTY = new RehearsalLog(new TreeMap<>(), List.of());
 
-    /** Enough for a report on the same month of last year. */
+    /** How many days are kept: enough for a report on the same month of last year. */
     private static final int DAYS_KEPT = 400;
 
     public RehearsalLog {
@@ -25,7 +25,7 @@ public record RehearsalLog(SortedMap<Tag, RehearsalComparison> resources, List<R
         days = List.copyOf(days);
     }
 
-    /** With one more rehearsal of a resource. */
+    /** A copy that includes one more rehearsal of a resource. */
     public RehearsalLog with(Tag tag, ZonedDateTime at, RehearsalFindings found) {
         var atMillis = at.toInstant().toEpochMilli();
         var before = resources.get(tag);
@@ -33,7 +33,7 @@ public record RehearsalLog(SortedMap<Tag, RehearsalComparison> resources, List<R
                 at, before == null ? RehearsalComparison.first(tag, atMillis, found) : before.then(atMillis, found));
     }
 
-    /** With a rehearsal that could not ask the kit of a resource. */
+    /** A copy that includes a skipped rehearsal: the resource's kit could not be asked. */
     public RehearsalLog skipping(Tag tag, ZonedDateTime at) {
         var atMillis = at.toInstant().toEpochMilli();
         var before = resources.getOrDefault(tag, RehearsalComparison.first(tag, atMillis, RehearsalFindings.NONE));
@@ -60,7 +60,7 @@ public record RehearsalLog(SortedMap<Tag, RehearsalComparison> resources, List<R
         return new RehearsalLog(next, days);
     }
 
-    /** Without other resources than these. */
+    /** A copy that keeps only these resources. */
     public RehearsalLog retaining(Set<Tag> tags) {
         var next = new TreeMap<>(resources);
         return next.keySet().retainAll(tags) ? new RehearsalLog(next, days) : this;

@@ -56,7 +56,7 @@ public final class DelayHistory implements AutoCloseable {
         }
     }
 
-    /** From the beginning of the hour of this time until now. */
+    /** The delays from the beginning of the hour that contains {@code millis} until now. */
     public synchronized Delays since(long millis) {
         collect();
         return hours.tailMap(millis / HOUR_MILLIS).values().stream().reduce(Delays.NONE, Delays::plus);

@@ -25,7 +25,7 @@ public record Delays(
 
     public static final Delays NONE = new Delays(0, 0, 0, 0, 0, 0, 0);
 
-    /** Of both periods together. */
+    /** Combines two periods: times and outages add up, and the worse of each maximum is kept. */
     public Delays plus(Delays other) {
         var worse = other.delayMillis > delayMillis ? other : this;
         return new Delays(

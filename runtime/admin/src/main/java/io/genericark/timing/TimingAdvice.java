@@ -20,11 +20,11 @@ public record TimingAdvice(Timing advised, long neededLeaseMillis, Limit limit) 
     public enum Limit {
         /** The worst delay, half as much again, and one more lost heartbeat. */
         DELAYS,
-        /** No lease is shorter than three heartbeats. */
+        /** The lease is limited by the heartbeat interval: no lease is shorter than three heartbeats. */
         HEARTBEAT,
-        /** Within a lease, a node needs time to take the vote of the store. */
+        /** The lease is limited by the store: within a lease, a node needs time to take the store's vote. */
         STORE,
-        /** Without measurements of every node, the lease does not get shorter. */
+        /** The lease is not shortened, because measurements of some node are missing. */
         UNMEASURED
     }
 

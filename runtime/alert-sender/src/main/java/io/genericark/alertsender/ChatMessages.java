@@ -16,7 +16,7 @@ final class ChatMessages {
 
     private ChatMessages() {}
 
-    /** For any chat. They share no way to escape markup, so an invisible character breaks it up. */
+    /** The payload for any chat service. They share no way to escape markup, so an invisible character breaks it up. */
     static String text(Alert alert, Language language) {
         return json(Map.of("text", withoutMarkup(alert.text(language))));
     }
@@ -28,7 +28,7 @@ final class ChatMessages {
         return json(Map.of("text", text, "mrkdwn", false));
     }
 
-    /** As a workflow of Microsoft Teams expects it. */
+    /** The payload for a Microsoft Teams workflow: an adaptive card. */
     static String teams(Alert alert, Language language) {
         var text = withoutMarkup(alert.text(language)) + (language == Language.ENGLISH ? "\n" + alert.number() : "");
         var lines = text.lines()

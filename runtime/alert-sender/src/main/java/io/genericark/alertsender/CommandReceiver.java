@@ -35,7 +35,10 @@ final class CommandReceiver implements Receiver {
         }
     }
 
-    /** With files instead of pipes: what the program leaves running may keep them open. */
+    /**
+     * Runs the command for one alert. Its input and output are files, not pipes, because a process that it leaves running
+     * may keep them open.
+     */
     private void run(Alert alert, Language language, Path input, Path output) throws IOException, InterruptedException {
         Files.writeString(input, AlertJson.document(alert, language) + "\n");
         var builder = new ProcessBuilder(words())

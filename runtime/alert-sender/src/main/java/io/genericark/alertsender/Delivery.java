@@ -79,7 +79,7 @@ public final class Delivery {
         }
     }
 
-    /** At most so many chars, and no half of a character. */
+    /** Truncates a text to at most {@code longest} chars, without splitting a surrogate pair. */
     static String cut(String text, int longest) {
         return text.length() <= longest
                 ? text

@@ -59,7 +59,7 @@ final class DeliveryRun {
         return !busy.isEmpty();
     }
 
-    /** True while something is due soon. */
+    /** Starts a delivery to each destination that is due. Returns whether any destination is due now or soon. */
     private boolean beginDue() throws IOException {
         var waiting =
                 outbox.list(Box.WAITING).stream().map(OutboxEntry::destination).collect(Collectors.toSet());

@@ -77,7 +77,7 @@ final class MailReceiver implements Receiver {
         }
     }
 
-    /** As AUTH LOGIN and AUTH PLAIN send the password. */
+    /** The Base64 forms in which AUTH LOGIN and AUTH PLAIN send the password. */
     @Override
     public List<String> credentials() {
         var user = settings.getString("user");

@@ -148,7 +148,7 @@ final class SnmpReceiver implements Receiver {
         return target;
     }
 
-    /** As RFC 3411 makes one from a text. */
+    /** The SNMP engine id: the configured one, or else one made from the cluster's name in the text format of RFC 3411. */
     private OctetString engineId(String cluster) {
         var chosen = settings.getString("engine-id");
         if (!chosen.isEmpty()) {

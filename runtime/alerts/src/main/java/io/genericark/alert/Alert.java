@@ -57,11 +57,11 @@ public record Alert(
 
     /** How an incident has ended. */
     public enum Outcome {
-        /** It goes on, or the message is about no incident. */
+        /** The incident is still open, or the alert is not about an incident. */
         NONE,
         /** What had failed works again. */
         RECOVERED,
-        /** It needs no more attention, although nothing was repaired: an operator has stopped the service, for example. */
+        /** The incident needs no more attention, although nothing was repaired: an operator has stopped the service, for example. */
         CLOSED
     }
 
@@ -109,7 +109,7 @@ public record Alert(
                 text);
     }
 
-    /** To try a destination. */
+    /** The alert that {@code ark alert test} sends to try a destination. */
     public static Alert test(String cluster, String node, long nowMillis) {
         return test(cluster, node, Message.of("an operator has run 'ark alert test'"), nowMillis);
     }
@@ -142,7 +142,7 @@ public record Alert(
                         Message.literal("ark history")));
     }
 
-    /** Its label says how things stand after the last of them. */
+    /** Combines several alerts into one. Its state and outcome say how things stand after the last of them. */
     private static Alert summary(List<Alert> alerts, Diagnostic text) {
         var last = alerts.getLast();
         var isOpen = open(alerts).findAny().isPresent();
@@ -199,7 +199,7 @@ public record Alert(
         return state == State.BEGUN || sequence > 0;
     }
 
-    /** The same for a repeated delivery, and different for each message of an incident. */
+    /** A key for deduplication: it is the same for a repeated delivery, and differs for each message of an incident. */
     public String messageKey() {
         var key = id + "-" + state.name().toLowerCase(Locale.ROOT);
         return state == State.BEGUN && sequence > 0 ? key + "-" + sequence : key;
@@ -226,12 +226,12 @@ public record Alert(
                 diagnostic);
     }
 
-    /** As a message of this incident, after so many beginnings. */
+    /** A copy that belongs to the given incident, which has begun {@code beginnings} times before. */
     public Alert partOf(String incident, int beginnings) {
         return with(incident, kind, outcome, beginnings, announced);
     }
 
-    /** Of the kind under which a destination knows the incident. */
+    /** A copy with another kind: the one under which a destination was told of the incident. */
     public Alert as(AlertKind known) {
         return with(id, known, outcome, sequence, announced);
     }
@@ -240,7 +240,7 @@ public record Alert(
         return with(id, kind, result, sequence, announced);
     }
 
-    /** For a destination that has got the beginning. */
+    /** A copy for a destination that has already received the incident's beginning. */
     public Alert afterBeginning() {
         return with(id, kind, outcome, sequence, true);
     }
@@ -266,7 +266,7 @@ public record Alert(
                 diagnostic);
     }
 
-    /** Its number in the message catalogue; empty if it has none. */
+    /** The alert's number in the message catalogue; empty if it has none. */
     public String number() {
         return MessageCatalogue.numberOf(diagnostic.statement());
     }

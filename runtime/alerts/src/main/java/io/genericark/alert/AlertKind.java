@@ -20,7 +20,7 @@ public enum AlertKind {
     SUMMARY,
     TEST;
 
-    /** As people write it. */
+    /** The name as it is written in the configuration: in lower case, with hyphens. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

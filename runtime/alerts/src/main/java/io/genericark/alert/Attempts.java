@@ -15,7 +15,10 @@ import java.util.List;
 public record Attempts(int failures, String reason, long failingSinceMillis, long nextMillis, List<Long> sentMillis) {
     public static final Attempts NONE = new Attempts(0, "", 0, 0, List.of());
 
-    /** So many messages in {@link #WITHIN_MILLIS} are sent one by one; after that, one in {@link #THEN_EVERY_MILLIS} has all that wait. */
+    /**
+     * This many messages within {@link #WITHIN_MILLIS} are sent one by one. After that, all waiting alerts go into one
+     * message every {@link #THEN_EVERY_MILLIS}.
+     */
     static final int SINGLY = 10;
 
     static final long WITHIN_MILLIS = 600_000;
@@ -66,7 +69,7 @@ public record Attempts(int failures, String reason, long failingSinceMillis, lon
         return new Attempts(failures + 1, why, failures == 0 ? now : failingSinceMillis, now + pause, sentMillis);
     }
 
-    /** True after so many messages that those that wait become one. */
+    /** Whether so many messages were sent recently that the waiting alerts are combined into one. */
     public boolean isBusy(long now) {
         return sentMillis.size() == SINGLY && now - sentMillis.getFirst() < WITHIN_MILLIS;
     }

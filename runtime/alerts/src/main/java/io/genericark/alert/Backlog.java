@@ -13,10 +13,10 @@ import java.util.function.UnaryOperator;
 public record Backlog(Outbox outbox, Destination destination) {
     private static final long GIVE_UP_MILLIS = 86_400_000;
 
-    /** So many alerts for people at a time become one message. */
+    /** When this many alerts wait for a destination that people read, they are combined into one message. */
     private static final int STORM = 6;
 
-    /** After so many failures in a row, the message itself may be what the receiver refuses. */
+    /** After this many failures in a row, alerts are no longer tried in order: the receiver may be refusing the first one itself. */
     private static final int FAILURES_IN_ORDER = 3;
 
     /** An entry with its content. */
@@ -25,7 +25,7 @@ public record Backlog(Outbox outbox, Destination destination) {
     /** One message, and the entries that it stands for. */
     public record Batch(Alert message, List<Waiting> parts) {}
 
-    /** Empty when nothing waits. */
+    /** The next message to send, which is one alert or a summary of several; empty when nothing waits. */
     public Optional<Batch> next(long now) throws IOException {
         var waiting = read();
         if (waiting.isEmpty()) {

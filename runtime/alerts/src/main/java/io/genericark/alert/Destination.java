@@ -87,7 +87,7 @@ public record Destination(
         return new SecretParameters(parameters(), secretsDir).problems().values();
     }
 
-    /** Its settings with the text of the secrets, which is masked from now on. Blocks on the disk. */
+    /** The destination's settings with the secrets filled in, which are masked from now on. Blocks on the disk. */
     public Config withSecrets(Path secretsDir, Masking masking) throws KitException {
         var given = parameters();
         var complete = settings;

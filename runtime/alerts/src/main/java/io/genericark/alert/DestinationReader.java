@@ -195,7 +195,7 @@ final class DestinationReader {
         return Duration.ZERO;
     }
 
-    /** Empty when it is not set. */
+    /** Reads a setting that must be one of {@code all}; empty when it is not set. */
     private <T> Optional<T> choice(ConfigObject written, String key, List<T> all, Function<T, String> word) {
         return Optional.ofNullable(written.get(key)).flatMap(value -> choice(value, key, all, word));
     }

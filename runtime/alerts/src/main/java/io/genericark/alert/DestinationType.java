@@ -16,12 +16,12 @@ public enum DestinationType {
         this.address = address;
     }
 
-    /** The one setting that has no default. */
+    /** The name of the setting that holds the destination's address. It is the only one without a default. */
     public String address() {
         return address;
     }
 
-    /** As people write it. */
+    /** The name in lower case, as it is written in the configuration. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -48,7 +48,7 @@ public record Outbox(Path directory) {
         AtomicFile.replace(destinations(), AlertsFile.text(destinations));
     }
 
-    /** In the order in which they came. */
+    /** The entries in a box, in the order in which they are sent. */
     public List<OutboxEntry> list(Box box) throws IOException {
         try (Stream<Path> files = Files.list(directory.resolve(box.directory()))) {
             return files.flatMap(file -> OutboxEntry.of(file).stream())
@@ -59,7 +59,7 @@ public record Outbox(Path directory) {
         }
     }
 
-    /** Empty when it is gone, or damaged. */
+    /** Reads an entry's alert; empty if its file is gone or damaged. */
     public Optional<Alert> read(OutboxEntry entry, Box box) throws IOException {
         try {
             return Optional.of(AlertJson.read(Files.readString(file(entry, box))));

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param origin which part of the node has put it there
  */
 public record OutboxEntry(Origin origin, NoticeId notice, String destination) {
-    /** In which they are sent. */
+    /** The order in which entries are sent. */
     public static final Comparator<OutboxEntry> ORDER = Comparator.comparing(OutboxEntry::notice)
             .thenComparing(OutboxEntry::origin)
             .thenComparing(OutboxEntry::destination);
@@ -24,9 +24,9 @@ public record OutboxEntry(Origin origin, NoticeId notice, String destination) {
     public enum Origin {
         /** The cluster: only one node sends it. */
         CLUSTER,
-        /** This node alone. */
+        /** The alert is about this node alone. */
         NODE,
-        /** Nothing: it tries the destination. */
+        /** The alert reports nothing: it only tries the destination. */
         TEST
     }
 

@@ -63,7 +63,7 @@ public record SharedProgress(String settings, SortedMap<String, DeliveryProgress
         return text;
     }
 
-    /** Empty for anything else, such as what another version may tell. */
+    /** Parses the progress that a peer has shared; empty for any other text, such as what another version may send. */
     public static Optional<SharedProgress> parse(String text) {
         var words = List.of(text.split(" ", -1));
         var delivered = new TreeMap<String, DeliveryProgress>();

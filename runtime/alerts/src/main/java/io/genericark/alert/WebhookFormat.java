@@ -12,7 +12,7 @@ public enum WebhookFormat {
     TEAMS,
     PAGERDUTY;
 
-    /** Empty if the settings of the webhook name an unknown one. */
+    /** The format that a webhook's settings name; empty if it is unknown. */
     public static Optional<WebhookFormat> of(Config settings) {
         return Arrays.stream(values())
                 .filter(each -> each.name().equalsIgnoreCase(settings.getString("format")))

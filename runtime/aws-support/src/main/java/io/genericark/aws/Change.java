@@ -32,7 +32,7 @@ public interface Change {
 
     /** What a change is for. */
     enum Necessity {
-        /** A restore makes it. If it cannot, it fails unless the resource is in service all the same. */
+        /** A restore makes this change. If it cannot, the restore fails unless the resource is in service all the same. */
         NEEDED,
         /**
          * Without it the resource is in service on this node, but not reachable from everywhere. A restore makes it, after what is

@@ -56,7 +56,7 @@ final class ConvergencePass<T extends Change> {
         this.changes.keySet().forEach(target -> ends.put(target, new CompletableFuture<>()));
     }
 
-    /** In the order of the plan, but targets on which others depend come first, because the number of concurrent writes is limited. */
+    /** Sorts changes in the order of the plan, but puts first the targets on which others depend, because concurrent writes are limited. */
     static <T extends Change> List<T> awaitedFirst(List<T> changes) {
         Set<String> awaited =
                 changes.stream().flatMap(change -> change.after().stream()).collect(Collectors.toSet());

@@ -41,7 +41,7 @@ final class RecentRestores {
         byTag.remove(ctx.tag());
     }
 
-    /** Only on the owner in a cluster, where a failed check has consequences. */
+    /** Whether AWS may not show a recent restore yet. True only on the owner in a cluster, where a failed check has consequences. */
     boolean mayLag(KitContext ctx) {
         Start start = byTag.get(ctx.tag());
         return start != null

@@ -25,7 +25,6 @@ public record Reconciliation<T extends Change>(
         List<T> rewrites,
         List<String> unread) {
 
-    /** Copies. */
     public Reconciliation {
         changes = List.copyOf(changes);
         obstacles = List.copyOf(obstacles);
@@ -34,17 +33,17 @@ public record Reconciliation<T extends Change>(
         unread = List.copyOf(unread);
     }
 
-    /** Without rewrites, and with everything read. */
+    /** Creates a reconciliation that has no rewrites and no unread parts. */
     public Reconciliation(ServiceState service, List<T> changes, List<KitException> obstacles, List<String> remarks) {
         this(service, changes, obstacles, remarks, List.of(), List.of());
     }
 
-    /** The same with these rewrites. */
+    /** A copy with these rewrites. */
     public Reconciliation<T> withRewrites(List<T> writes) {
         return new Reconciliation<>(service, changes, obstacles, remarks, writes, unread);
     }
 
-    /** The same with these parts unread. */
+    /** A copy that lists these parts as unread. */
     public Reconciliation<T> withUnread(List<String> parts) {
         return new Reconciliation<>(service, changes, obstacles, remarks, rewrites, parts);
     }
@@ -65,7 +64,7 @@ public record Reconciliation<T extends Change>(
                 unread);
     }
 
-    /** The same, with these changes before its own. */
+    /** A copy in which {@code first} comes before the other changes, and which has no rewrites. */
     Reconciliation<T> after(List<T> first) {
         return new Reconciliation<>(
                 service,
@@ -76,7 +75,7 @@ public record Reconciliation<T extends Change>(
                 unread);
     }
 
-    /** The same with only what can be done now: the changes before the first {@link Wait}, or else that wait. */
+    /** A copy with only what can be done now: the changes before the first {@link Wait}, or else that wait. */
     Reconciliation<T> due() {
         List<T> writes = changes.stream().takeWhile(it -> !(it instanceof Wait)).toList();
         return new Reconciliation<>(
@@ -93,12 +92,12 @@ public record Reconciliation<T extends Change>(
         return new Reconciliation<>(ServiceState.OUT_OF_SERVICE, changes, List.of(), List.of());
     }
 
-    /** In service, with nothing to change. */
+    /** The reconciliation of a resource that is in service and needs no change. */
     public static <T extends Change> Reconciliation<T> inService(String... remarks) {
         return new Reconciliation<>(ServiceState.IN_SERVICE, List.of(), List.of(), List.of(remarks));
     }
 
-    /** No changes, because of this obstacle. */
+    /** A reconciliation without changes, because this obstacle prevents them. */
     public static <T extends Change> Reconciliation<T> impossible(ServiceState service, KitException obstacle) {
         return new Reconciliation<>(service, List.of(), List.of(obstacle), List.of());
     }

@@ -210,7 +210,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
                 .toList();
     }
 
-    /** The same without the remarks of the plan, for a trial that names each of them better. */
+    /** Examines a resource without reporting the plan's remarks, for a trial that describes each of them better. */
     protected final List<Finding> examineWithoutRemarks(KitContext ctx, Trial<S> trial) throws KitException {
         return examine(ctx, trial, _ -> List.of());
     }

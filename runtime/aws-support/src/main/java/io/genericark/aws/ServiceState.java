@@ -5,9 +5,9 @@ package io.genericark.aws;
  * have something to change or would be refused.
  */
 public enum ServiceState {
-    /** They do, at least some of them: a check never fails, and what is wrong is a warning. */
+    /** At least some clients reach this node: a check never fails, and whatever is wrong is a warning. */
     IN_SERVICE,
-    /** None does. */
+    /** No client reaches this node. */
     OUT_OF_SERVICE,
     /** What was observed does not tell, such as a record that leads to something that the kit does not follow. */
     UNKNOWN

@@ -30,7 +30,7 @@ final class TargetProgress {
     private final Map<String, KitException> failed = new HashMap<>();
     private final Map<String, Integer> made = new HashMap<>();
 
-    /** No progress yet; {@code most} limits the writes to one target. */
+    /** @param most the most writes to one target */
     TargetProgress(int most) {
         this.most = most;
     }

@@ -117,7 +117,7 @@ public final class FormationFile {
         return logs.resolveSibling("log.old-" + number);
     }
 
-    /** Another store votes in the same log. */
+    /** Records that another store votes in the same log. */
     public LogOwnership changeStore(LogOwnership next) throws IOException {
         return write(next);
     }

@@ -22,7 +22,7 @@ public record LogOwnership(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID storeId) {
     /** How a node joins a log. */
     public enum Entry {
-        /** As one of the first voters, which have no earlier votes to lose. */
+        /** The node has entered the log as one of the first voters, which have no earlier votes to lose. */
         FOUNDER,
         /** Added by the others to an existing log. */
         ADDED
@@ -32,12 +32,12 @@ public record LogOwnership(
         return new LogOwnership(UUID.randomUUID(), null, Entry.FOUNDER, null, null);
     }
 
-    /** The same for the next log, in which this object votes. */
+    /** A copy for the next log, in which the store at this location votes. */
     public LogOwnership withStore(String location) {
         return withStore(location, null);
     }
 
-    /** The same when another object votes, or none. */
+    /** A copy in which another store votes, or none if {@code address} is null. */
     public LogOwnership withStore(@Nullable String address, @Nullable UUID id) {
         return new LogOwnership(nonce, formation, entry, address, id);
     }

@@ -17,7 +17,7 @@ public record MachineIdentity(String product, String system) {
     /** Zeros, ones, and the default number of some boards. */
     private static final Pattern PLACEHOLDER = Pattern.compile("[0-]*|[f-]*|03000200-0400-0500-0006-000700080009");
 
-    /** That of this machine. Never fails. */
+    /** Reads the identity of this machine. Never fails. */
     public static MachineIdentity ofThisMachine() {
         return Platform.isWindows() ? new MachineIdentity("", Platform.CURRENT.machineId()) : read(Path.of("/"));
     }
@@ -43,7 +43,7 @@ public record MachineIdentity(String product, String system) {
                 newer.product.isEmpty() ? product : newer.product, newer.system.isEmpty() ? system : newer.system);
     }
 
-    /** False only if the best identifier that both have differs. */
+    /** Whether both may be the same machine: false only if the best identifier that both have differs. */
     boolean mayBe(MachineIdentity other) {
         if (!product.isEmpty() && !other.product.isEmpty()) {
             return product.equals(other.product);

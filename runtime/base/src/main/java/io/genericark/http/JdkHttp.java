@@ -53,7 +53,7 @@ public final class JdkHttp implements Http {
         }
     }
 
-    /** Under the lock, so that {@link #renewConnections} sees it as sent before. */
+    /** Sends a request while holding the lock, so that {@link #renewConnections} knows that it was sent before the renewal. */
     private synchronized CompletableFuture<HttpResponse<byte[]>> start(HttpRequest request) {
         return client.sendAsync(request, BodyHandlers.ofByteArray());
     }

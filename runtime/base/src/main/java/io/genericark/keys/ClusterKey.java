@@ -29,7 +29,7 @@ public final class ClusterKey {
         this.secret = secret;
     }
 
-    /** On demand, because the key file is read every second. */
+    /** Derives a key for one purpose with HKDF. That is done on demand, because the key file is read every second. */
     private SecretKey derived(String algorithm, String purpose) {
         try {
             return KDF.getInstance("HKDF-SHA256")

@@ -31,7 +31,7 @@ public final class ClusterKeys {
         inForce = checked(keys);
     }
 
-    /** All that are accepted, the signing one first; the same list object until the keys change. */
+    /** All keys that are accepted, the signing one first. Returns the same list object until the keys change. */
     public List<ClusterKey> inForce() {
         return inForce;
     }

@@ -22,13 +22,13 @@ public final class Envelope {
 
     /** What an attempt to open an envelope has found. */
     public sealed interface Opened {
-        /** It is genuine, and was sealed with this key. */
+        /** The envelope is genuine, and was sealed with this key. */
         record Genuine(ByteBuffer content, ClusterKey key) implements Opened {}
 
-        /** No key in force has sealed it. */
+        /** The envelope was not sealed with any key in force. */
         record OtherKey() implements Opened {}
 
-        /** It was sealed with a key in force and has changed since, or its label has. */
+        /** The envelope was sealed with a key in force, but its content or its label has changed since. */
         record Damaged() implements Opened {}
     }
 

@@ -17,7 +17,7 @@ import java.util.Set;
  * key that a program has wrapped may span two lines.
  */
 public final class KeyFile {
-    /** More than any replacement of keys needs; each one costs a MAC for every datagram that is not genuine. */
+    /** The most keys in a file, which is more than any rotation needs. Each key costs a MAC for every datagram that is not genuine. */
     static final int MAX_KEYS = 8;
 
     private static final int MAX_BYTES = 64 * 1024;

@@ -34,7 +34,7 @@ public final class KeyFileText {
     }
 
     /**
-     * The same from its text.
+     * Parses the text of a key file.
      *
      * @throws IOException when it holds no usable key
      */

@@ -15,7 +15,7 @@ public final class JavaLogging extends Handler {
 
     private JavaLogging() {}
 
-    /** From now on, for the whole process. */
+    /** Sends everything that {@code java.util.logging} receives in this process to this handler, in place of the existing ones. */
     public static void redirect() {
         LogManager.getLogManager().reset();
         LogManager.getLogManager().getLogger("").addHandler(new JavaLogging());

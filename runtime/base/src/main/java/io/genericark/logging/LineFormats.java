@@ -18,7 +18,7 @@ public final class LineFormats {
 
     private LineFormats() {}
 
-    /** For people. The lines of a stack trace are indented, so that none can pass for another fact. */
+    /** Formats a line for people. The lines of a stack trace are indented, so that none can pass for a log line of its own. */
     public static String text(LogLine line) {
         return TIME.format(Instant.ofEpochMilli(line.atMillis()))
                 + String.format(Locale.ROOT, " %-5s ", line.level())
@@ -26,7 +26,7 @@ public final class LineFormats {
                 + line.trace().lines().map(each -> "    " + each + "\n").collect(Collectors.joining());
     }
 
-    /** For the journal, which knows the time: each line begins with its priority, see sd-daemon(3). */
+    /** Formats a line for the journal, which adds the time: each line begins with its priority, see sd-daemon(3). */
     public static String journal(LogLine line) {
         var priority = priority(line.level());
         return priority + line.source() + ": " + line.text() + "\n"
@@ -36,7 +36,7 @@ public final class LineFormats {
                         .collect(Collectors.joining());
     }
 
-    /** For programs: one object. */
+    /** Formats a line for programs, as one JSON object. */
     public static String json(LogLine line) {
         var object = JSON.createObjectNode()
                 .put("time", Instant.ofEpochMilli(line.atMillis()).toString())
@@ -49,7 +49,7 @@ public final class LineFormats {
         return JSON.writeValueAsString(object) + "\n";
     }
 
-    /** The same for the journal. */
+    /** Formats a line as JSON for the journal, with its priority in front. */
     public static String jsonInJournal(LogLine line) {
         return priority(line.level()) + json(line);
     }
@@ -63,12 +63,12 @@ public final class LineFormats {
         };
     }
 
-    /** With everything that {@link #stored(String)} needs. */
+    /** Serializes a line with everything that {@link #stored(String)} needs to read it back. */
     static String stored(LogLine line) {
         return JSON.writeValueAsString(line) + "\n";
     }
 
-    /** Empty for what a crash has left of a line. */
+    /** Parses a stored line; empty if it is damaged, as after a crash. */
     static Optional<LogLine> stored(String text) {
         try {
             return Optional.of(JSON.readValue(text, LogLine.class));

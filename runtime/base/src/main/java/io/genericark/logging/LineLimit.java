@@ -90,7 +90,7 @@ final class LineLimit {
         return true;
     }
 
-    /** With very many different texts, the later ones are counted together. */
+    /** The counter for this text. Once there are too many different texts, the further ones share one counter. */
     private Count count(String key) {
         return counts.computeIfAbsent(
                 counts.size() < MOST_COUNTS || counts.containsKey(key) ? key : "", unseen -> new Count());

@@ -13,7 +13,10 @@ import java.util.function.Predicate;
  * files of at most 4 MB each. One thread writes; any thread may call {@link #find}, which may read the files.
  */
 public final class RecentLines implements Consumer<LogLine> {
-    /** Its name in the state directory. Not "log": that is the consensus log, which nobody may delete to save space. */
+    /**
+     * The directory's name in the state directory. It is not "log": that is the consensus log, which must never be deleted
+     * to save space.
+     */
     public static final String DIRECTORY = "messages";
 
     private static final long FILE_BYTES = 4 << 20;

@@ -29,7 +29,6 @@ public final class MarkedProcesses {
      * @param left the processes that were still there at the deadline, or could not be decided; empty is success
      */
     public record Killed(int ended, List<Long> left) {
-        /** Copies. */
         public Killed {
             left = List.copyOf(left);
         }

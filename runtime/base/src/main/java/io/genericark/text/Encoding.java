@@ -32,7 +32,7 @@ enum Encoding {
             return isValid("EUC-JP", content);
         }
     },
-    /** As Windows has it, with more characters than the standard. */
+    /** Shift JIS in the variant of Windows, which has more characters than the standard. */
     SHIFT_JIS("Shift_JIS", "CP932") {
         @Override
         boolean fits(byte[] content) {
@@ -76,7 +76,7 @@ enum Encoding {
         return title;
     }
 
-    /** Its name for {@code iconv}. */
+    /** The encoding's name for {@code iconv}. */
     String iconv() {
         return iconv;
     }

@@ -24,7 +24,7 @@ public final class Printable {
         return IN_VALUE.matcher(text).replaceAll(" ");
     }
 
-    /** The same, but line breaks and tabs stay. */
+    /** Replaces each run of characters that a terminal would obey with a space, but keeps line breaks and tabs. */
     public static String lines(String text) {
         return IN_LINES.matcher(text.replace("\r\n", "\n")).replaceAll(" ");
     }

@@ -44,7 +44,7 @@ public record SourceCode(Language language, String statements) {
         JAVASCRIPT,
         /** Perl, Ruby, PowerShell, HOCON and whatever else has comments after {@code #}. */
         OTHER,
-        /** Not text; it stays as it is. */
+        /** A binary file, which is not treated as text. */
         COMPILED
     }
 

@@ -34,7 +34,7 @@ public final class UnknownEncodingException extends IOException {
         this.next = next;
     }
 
-    /** For text in UTF-8 with a NUL character. */
+    /** The exception for UTF-8 text that contains a NUL character. */
     static UnknownEncodingException nul(Path file, long line) {
         return new UnknownEncodingException(
                 file + ":" + line,

@@ -103,7 +103,7 @@ public record ArkConfig(
         }
     }
 
-    /** Without a watchdog only the guard itself enforces the end of a lease. */
+    /** The guard's settings. Without a watchdog, only the guard itself enforces the end of a lease. */
     public record Guard(Path logFile, long clockJumpMillis, Path sysrqFile, Optional<Path> watchdog) {}
 
     /** An empty file means standard error, which does not rotate. */
@@ -141,7 +141,7 @@ public record ArkConfig(
         JSON
     }
 
-    /** This node's own entry. */
+    /** This node's own entry in the list of nodes. */
     public Member self() {
         return nodes.stream()
                 .filter(member -> member.name().equals(node.name()))

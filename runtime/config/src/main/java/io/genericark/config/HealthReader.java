@@ -54,7 +54,7 @@ final class HealthReader {
         }
     }
 
-    /** Their full names, each once. */
+    /** Validates the configured systemd units, and returns their full names without duplicates. */
     static List<String> units(Values values) {
         List<String> names = values.texts(UNITS);
         for (String name : names) {

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 public record HostPort(String host, int port) {
     private static final Pattern SYNTAX = Pattern.compile("(?:\\[([0-9a-fA-F:.%\\w]+)]|([^:\\[\\]\\s]+)):(\\d{1,5})");
 
-    /** Never asks a name service. */
+    /** Converts a socket address without asking a name service. */
     public static HostPort of(InetSocketAddress address) {
         return new HostPort(address.getHostString(), address.getPort());
     }
 
-    /** The same, with this port if the text has none. */
+    /** Parses a host with an optional port; {@code port} is the default. */
     public static HostPort parse(String text, int port) {
         boolean isAddress;
         try {
@@ -47,7 +47,7 @@ public record HostPort(String host, int port) {
         return new HostPort(String.valueOf(host), port);
     }
 
-    /** The same as a numeric socket address; never asks a name service. */
+    /** Converts this to a socket address. The host must be a numeric address: no name service is asked. */
     public InetSocketAddress numeric() {
         InetAddress address;
         try {

@@ -14,12 +14,12 @@ public record PingHost(String text, Optional<InetAddress> address, String zone) 
     /** The last label of a name is not a number, so a mistyped address is none. */
     private static final Pattern NAME = Pattern.compile("(\\w[-\\w]{0,62}\\.)*(?!\\d+\\.?$)\\w[-\\w]{0,62}\\.?");
 
-    /** Without the short and octal forms, which programs read differently. */
+    /** Matches an IPv4 address, but not its short and octal forms, which programs read differently. */
     private static final Pattern IPV4 = Pattern.compile("((0|[1-9]\\d{0,2})\\.){3}(0|[1-9]\\d{0,2})");
 
     private static final Pattern IPV6 = Pattern.compile("[\\p{XDigit}.]*:[\\p{XDigit}:.]+(%[-\\w.]{1,15})?");
 
-    /** Empty if the text is neither. Never asks a name service. */
+    /** Parses an IP address or a host name; empty if the text is neither. Never asks a name service. */
     public static Optional<PingHost> parse(String text) {
         if (!IPV4.matcher(text).matches() && !IPV6.matcher(text).matches()) {
             return Optional.of(new PingHost(text, Optional.empty(), ""))

@@ -17,7 +17,7 @@ final class StoreReader {
 
     private StoreReader() {}
 
-    /** How many votes it adds to those of the nodes. */
+    /** How many votes the store adds to those of the nodes: 1 if one is configured, otherwise 0. */
     static int votes(Values values) {
         return values.optionalText(AT).isPresent() ? 1 : 0;
     }

@@ -29,7 +29,7 @@ public final class TimingBudget {
             return left.value <= right.value;
         }
 
-        /** Such as {@code 3 * heartbeat = 750 ms <= lease = 1500 ms}. */
+        /** The inequality with its values, such as {@code 3 * heartbeat = 750 ms <= lease = 1500 ms}. */
         public String text() {
             return left.text() + (holds() ? " <= " : " > ") + right.text();
         }

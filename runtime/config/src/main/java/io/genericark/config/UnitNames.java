@@ -10,12 +10,12 @@ public final class UnitNames {
 
     private UnitNames() {}
 
-    /** With {@code .service} if the name has no type, as systemctl reads it. */
+    /** The unit's full name: {@code .service} is appended if the name has no type, as systemctl does. */
     public static String full(String name) {
         return TYPED.matcher(name).matches() ? name : name + ".service";
     }
 
-    /** False for a template and for a pattern, which name no single unit. */
+    /** Whether the name is that of a single unit, and not a template or a pattern. */
     static boolean isOneUnit(String name) {
         return VALID.matcher(full(name)).matches();
     }

@@ -11,7 +11,6 @@ public sealed interface ReleaseOutcome {
 
     /** Something may still be running. */
     record Left(List<FailedRelease> leftovers) implements ReleaseOutcome {
-        /** Copies. */
         public Left {
             leftovers = List.copyOf(leftovers);
         }

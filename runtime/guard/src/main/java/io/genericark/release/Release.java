@@ -49,7 +49,6 @@ public final class Release {
      * @param took how long the steps of each resource took, and the end of all processes
      */
     public record Result(List<FailedRelease> left, List<Took> took) {
-        /** Copies. */
         public Result {
             left = List.copyOf(left);
             took = List.copyOf(took);

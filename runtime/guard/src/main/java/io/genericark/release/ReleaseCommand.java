@@ -15,7 +15,6 @@ import java.util.List;
  * @param input its standard input; it starts when the input ends
  */
 public record ReleaseCommand(List<String> command, String input) {
-    /** Copies. */
     public ReleaseCommand {
         command = List.copyOf(command);
     }

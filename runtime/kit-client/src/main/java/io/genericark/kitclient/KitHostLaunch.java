@@ -51,7 +51,6 @@ public record KitHostLaunch(
             "-Xlog:disable", // the JVM's own warnings would go to standard output, which is the protocol
             "-Xlog:all=error:stderr");
 
-    /** Copies. */
     public KitHostLaunch {
         jvmOptions = List.copyOf(jvmOptions);
     }

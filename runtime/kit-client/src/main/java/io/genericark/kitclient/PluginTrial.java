@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  */
 public record PluginTrial(PluginFile file, List<KitInfo> kits) implements AutoCloseable {
 
-    /** Copies. */
     public PluginTrial {
         kits = List.copyOf(kits);
     }
@@ -101,7 +100,7 @@ public record PluginTrial(PluginFile file, List<KitInfo> kits) implements AutoCl
         }
     }
 
-    /** On Windows a link takes a privilege. */
+    /** Makes a file available under another path: as a link, or as a copy on Windows, where a link takes a privilege. */
     private static void provide(Path file, Path as) throws IOException {
         var _ = Platform.isWindows() ? Files.copy(file, as) : Files.createSymbolicLink(as, file);
     }

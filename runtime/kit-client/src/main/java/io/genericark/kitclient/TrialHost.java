@@ -193,7 +193,7 @@ public final class TrialHost implements AutoCloseable {
         return await(inbox.described, START);
     }
 
-    /** From now on passes on what kits log, on another thread. */
+    /** Sets the listener for what kits log. It is called on another thread. */
     public void onLog(Consumer<FromHost.LogLine> listener) {
         inbox.listener = listener;
     }

@@ -97,7 +97,7 @@ public final class TrialRun implements AutoCloseable {
                 .withTrace());
     }
 
-    /** No process of the resource outlives this trial, however it ends. */
+    /** Makes closing this trial kill the resource's processes, so that none outlives it, however it ends. */
     public void killAtClose() {
         killsService = true;
     }

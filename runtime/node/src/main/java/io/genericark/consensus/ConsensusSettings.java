@@ -112,12 +112,12 @@ public record ConsensusSettings(
                 List.of());
     }
 
-    /** These settings with a passive voter. */
+    /** A copy of these settings that includes the passive voter. */
     public ConsensusSettings with(PassiveVoter voter) {
         return with(Optional.of(voter), alsoAt);
     }
 
-    /** These settings for a peer that also listens at further addresses. */
+    /** A copy of these settings in which the peer also listens at the given addresses. */
     public ConsensusSettings alsoAt(List<InetSocketAddress> addresses) {
         return with(passiveVoter, addresses);
     }

@@ -61,7 +61,7 @@ final class PeerAddresses extends NameResolverProvider {
         return true;
     }
 
-    /** A priority below that of DNS, which stays the default resolver. */
+    /** Gives this resolver a priority below that of DNS, which stays the default resolver. */
     @Override
     protected int priority() {
         return 1;

@@ -318,7 +318,7 @@ public final class RatisConsensus implements AutoCloseable {
         return inbound.unbound();
     }
 
-    /** This peer's current view. */
+    /** This peer's current view of consensus: its role, the leader, the term, and how far each peer has committed. */
     public ConsensusView view() {
         DivisionInfo info = division.getInfo();
         List<Progress> progress = division.getCommitInfos().stream()

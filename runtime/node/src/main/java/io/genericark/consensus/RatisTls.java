@@ -14,7 +14,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 final class RatisTls {
     private RatisTls() {}
 
-    /** For a server and its own clients. */
+    /** The TLS parameters for a Ratis server and its own clients, with {@code inbound} attached to the server's connections. */
     static Parameters parameters(ClusterKeys keys, InboundConnections inbound) {
         Parameters parameters = parameters(keys);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, inbound.customizer());

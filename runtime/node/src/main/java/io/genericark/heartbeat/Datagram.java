@@ -75,7 +75,7 @@ public sealed interface Datagram {
 
     /** Which log the sender of a hello has. */
     enum Standing {
-        /** None: its state directory is empty. */
+        /** The sender has no log: its state directory is empty. */
         EMPTY,
         /** One, but it knows no leader. */
         WITHOUT_LEADER,
@@ -86,11 +86,11 @@ public sealed interface Datagram {
     /** Whether the receiver of a hello may join the sender's log. */
     enum Welcome {
         NONE,
-        /** As one of its first voters. */
+        /** The sender has entered the log as one of the cluster's first voters. */
         AS_FOUNDER,
         /** The voters have removed it, and add it again once it has joined. */
         TO_BE_ADDED,
-        /** Never: the cluster has no node of its name. An operator can add it. */
+        /** The sender cannot enter the log, because the cluster has no node of its name. An operator can add it. */
         NOT_A_NODE
     }
 

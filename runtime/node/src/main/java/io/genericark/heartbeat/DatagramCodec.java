@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class DatagramCodec {
     static final int MAX_NAME_BYTES = 63;
 
-    /** With it, the longest hello still fits into one packet. */
+    /** The size limit of the news in a datagram, chosen so that the longest hello still fits into one packet. */
     static final int MAX_NEWS_BYTES = 900;
 
     private static final int HEARTBEAT_BYTES = 4 * Long.BYTES + 1;

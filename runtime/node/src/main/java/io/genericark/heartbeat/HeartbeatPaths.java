@@ -83,12 +83,12 @@ public final class HeartbeatPaths implements AutoCloseable {
         }
     }
 
-    /** From now on, the peers of a path are these, at these addresses. Their statistics continue. */
+    /** Replaces the peers of a path and their addresses. The statistics of the remaining peers continue. */
     public void peers(int path, Map<String, InetSocketAddress> addresses) {
         paths.get(path).peers(addresses);
     }
 
-    /** From now on, hellos to these peers also go to these addresses. */
+    /** Sets further addresses to which a path sends its hellos for these peers. */
     public void probe(int path, Map<String, InetSocketAddress> addresses) {
         paths.get(path).probe(addresses);
     }

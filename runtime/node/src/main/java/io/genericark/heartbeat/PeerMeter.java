@@ -32,7 +32,7 @@ final class PeerMeter {
         sentAtNanos[slot] = nowNanos;
     }
 
-    /** False for a heartbeat that was already heard on this path; it does not count in the statistics. */
+    /** Records a received datagram in the statistics. Returns false, and does not count it, if it was already heard on this path. */
     synchronized boolean hear(Datagram datagram, boolean withSameKeys, long nowNanos) {
         return switch (datagram) {
             case Datagram.History _, Datagram.Moved _ -> true;

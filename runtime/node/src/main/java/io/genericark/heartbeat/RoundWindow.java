@@ -15,7 +15,7 @@ final class RoundWindow {
     private long hearingIncarnation = Long.MIN_VALUE;
     private long hearingRound;
 
-    /** The same for a whole heartbeat. */
+    /** Records a heartbeat, and returns whether it is heard for the first time. */
     boolean hearFirst(Datagram.Heartbeat heartbeat) {
         boolean isNewestToHear = heartbeat.hearing() == Datagram.Hearing.HEARS_YOU
                 && (heartbeat.incarnation() > hearingIncarnation

@@ -5,7 +5,7 @@ import io.genericark.core.history.Operation;
 
 /** One line of a history file. */
 sealed interface HistoryEntry {
-    /** The log index of the command with which it was written; never less than that of the line before. */
+    /** The log index of the command with which this entry was written; never less than that of the previous line. */
     long index();
 
     /** An operation that is over. */

@@ -28,7 +28,7 @@ record HistoryFile(Path path) {
         return new BufferedReader(new InputStreamReader(Files.newInputStream(path), UTF_8));
     }
 
-    /** True when this version can continue it with operations of this log. */
+    /** Whether the file belongs to the given consensus log and has this version's format, so that entries can be appended. */
     boolean isOf(UUID log) throws IOException {
         try (var lines = open()) {
             var first = lines.readLine();
@@ -40,7 +40,7 @@ record HistoryFile(Path path) {
         }
     }
 
-    /** Its last entries. */
+    /** Reads the file to find out which entries were written last. */
     LastEntries written() throws IOException {
         var written = LastEntries.NOTHING;
         try (var lines = open()) {

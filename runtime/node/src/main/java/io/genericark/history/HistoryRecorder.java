@@ -45,7 +45,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private static final String NOT_FOLLOWED =
             "this node did not run, or kept no history, and has received only the result";
 
-    /** So many entries wait for a disk that takes none; later ones become a gap, because the first ones have the cause. */
+    /** The most entries that wait while the disk accepts no writes. Later ones become a gap, because the first ones show the cause. */
     static final int MOST_WAITING = 500;
 
     /** Each command that waits keeps a state of the cluster in memory. */
@@ -60,7 +60,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private @Nullable OpenOperations open;
     private LastEntries written = LastEntries.NOTHING;
 
-    /** Those that the checkpoint calls open although they are in the files: a crash came between the two. */
+    /** The operations that the checkpoint lists as open although the files have their end: a crash came between the two writes. */
     private Set<OperationId> overSince = Set.of();
 
     private HistoryEntry.@Nullable Missing notTaken;

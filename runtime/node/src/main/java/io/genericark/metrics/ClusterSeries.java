@@ -69,7 +69,7 @@ final class ClusterSeries {
         series.add(Metric.FORMAT_LEVEL, state.formatLevel());
     }
 
-    /** As in {@code ark status}, but a sick node is online: rules count on that for every node that runs. */
+    /** A node's state as in {@code ark status}, except that a sick node is online: alerting rules expect that of every running node. */
     private static String word(ClusterNode node) {
         return switch (node.presence()) {
             case ABSENT -> "absent";

@@ -200,11 +200,11 @@ public enum Metric {
     /** How Prometheus treats the values. */
     public enum Kind {
         GAUGE,
-        /** Only grows, and begins at 0 again when the process that counts is started. */
+        /** A value that only grows, and begins at 0 again when the counting process starts. */
         COUNTER,
         /** A number of times, and their sum. */
         SUMMARY,
-        /** Its labels are the information. */
+        /** A metric whose information is in its labels, not in its value. */
         INFO
     }
 
@@ -226,7 +226,7 @@ public enum Metric {
         return kind;
     }
 
-    /** Its name in Prometheus. */
+    /** The metric's name in Prometheus. */
     public String title() {
         return title;
     }

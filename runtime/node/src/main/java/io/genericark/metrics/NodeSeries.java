@@ -61,7 +61,7 @@ final class NodeSeries {
         series.add(Metric.APPLIED, consensus.applied(), self);
     }
 
-    /** Of the resources that this node runs. */
+    /** Adds the time of the last check, and the number of failed checks, for each resource that this node runs. */
     private void checks() {
         report.resources().forEach((tag, local) -> {
             if (local.sinceMillisAgo() >= 0 && local.checkedMillisAgo() >= 0) {
@@ -71,7 +71,10 @@ final class NodeSeries {
         });
     }
 
-    /** Also those that have not happened yet: Prometheus sees only growth, and not a first value. */
+    /**
+     * Adds the totals of each kind of operation for each service. Zero totals are included, because Prometheus sees only
+     * growth, not a first value.
+     */
     private void operations() {
         for (var hierarchy : Hierarchies.all(seen.state())) {
             for (var kind : OperationTotals.KINDS) {

@@ -36,7 +36,7 @@ public record Observation(
         return series.snapshots();
     }
 
-    /** Without quorum, the cluster may have decided something else since: nothing is better than something outdated. */
+    /** Whether this node's view of the cluster is current. Without quorum it may be outdated, and it is better to export nothing. */
     private boolean knowsCluster() {
         return report.quorum() == NodeReport.Quorum.YES && state.isCurrent(report.node(), report.incarnation());
     }

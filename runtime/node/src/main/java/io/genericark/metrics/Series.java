@@ -51,7 +51,7 @@ final class Series {
         }
     }
 
-    /** These labels and a last one. */
+    /** Returns the labels with one more appended. */
     static Object[] and(Object[] labels, Object last) {
         var all = new Object[labels.length + 1];
         System.arraycopy(labels, 0, all, 0, labels.length);

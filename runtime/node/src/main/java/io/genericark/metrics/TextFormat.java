@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The formats in which metrics are written. */
 enum TextFormat {
-    /** For those who ask for it, as Prometheus does. */
+    /** The OpenMetrics format, for clients that ask for it, as Prometheus does. */
     OPEN_METRICS,
     /** The older one, which everybody reads. */
     PROMETHEUS;

@@ -160,7 +160,7 @@ public final class AgentMain implements Callable<Integer> {
         }
     }
 
-    /** Once, or until nothing is wrong with the unit any more. */
+    /** Checks the node's own systemd unit and reports its problems. Repeats the check until there are none. */
     private static void checkUnit(OwnUnit unit, Systemctl systemctl, AtomicReference<ArkNode> node, Logger log) {
         try {
             var problems = unit.problems(systemctl);

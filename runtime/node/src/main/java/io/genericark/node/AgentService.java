@@ -75,7 +75,10 @@ public final class AgentService {
         }
     }
 
-    /** Any user can create this directory, and could put a configuration there. */
+    /**
+     * Creates the configuration directory and restricts it to its owner: any user could otherwise create it and put a
+     * configuration there.
+     */
     private static Path home() throws IOException {
         var home = Platform.CURRENT.configDirectory();
         FileAccess.CURRENT.createDirectories(home, "rwx------");

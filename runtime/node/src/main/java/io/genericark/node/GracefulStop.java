@@ -21,7 +21,7 @@ record GracefulStop(ServiceManager manager, Systemctl systemctl) {
 
     private static final Logger LOG = LoggerFactory.getLogger(GracefulStop.class);
 
-    /** By then, systemd reboots the machine in any case: {@code JobTimeoutSec} of {@code reboot.target}. */
+    /** The longest wait at shutdown. After it, systemd reboots the machine in any case: {@code JobTimeoutSec} of {@code reboot.target}. */
     private static final Duration LONGEST = Duration.ofMinutes(30);
 
     /** How long a machine waits until another one has booted. */

@@ -42,7 +42,7 @@ final class RebootTurn implements Ports.Log {
         this.bootNanos = bootNanos;
     }
 
-    /** This machine reboots, and waits no longer than this for others. */
+    /** Starts this machine's wait for its turn to reboot, which lasts at most {@code longest}. Nodes are staggered in name order. */
     void begin(Duration longest) {
         var now = bootNanos.getAsLong();
         var position = node.get().state().nodes().headMap(self).size();

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class ServiceNotices {
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** After this time, the first node of a new cluster does not expect the others. */
+    /** How long the start of a node that has no log yet waits for a majority, before it counts as complete without one. */
     private static final Duration NEW = Duration.ofSeconds(3);
 
-    /** The same for a node that had a cluster. */
+    /** How long the start of a node that has a log waits for a majority, before it counts as complete without one. */
     private static final Duration ALONE = Duration.ofSeconds(10);
 
     private static final Duration LONGEST_START = Duration.ofSeconds(30);

@@ -52,7 +52,10 @@ public final class ServiceManager {
         return variables.containsKey(SOCKET);
     }
 
-    /** It restarts this process when {@link #alive} is not called for this long; empty when it does not. */
+    /**
+     * The service manager's watchdog timeout: it restarts this process when {@link #alive} is not called for this long.
+     * Empty if there is no watchdog.
+     */
     public Optional<Duration> watchdog() {
         var micros = variables.getOrDefault(WATCHDOG, "");
         var self = Long.toString(ProcessHandle.current().pid());

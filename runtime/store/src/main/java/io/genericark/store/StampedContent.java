@@ -74,7 +74,7 @@ public record StampedContent(String stamp, String previous, ByteBuffer content) 
         return matcher.matches() ? String.valueOf(matcher.group(1)) : version;
     }
 
-    /** Whether the version is that of this very write. */
+    /** Whether a version of the stored object is the one that this very write has produced. */
     public boolean isOf(String version) {
         return version.endsWith(" " + stamp + " " + previous);
     }

@@ -19,10 +19,10 @@ public sealed interface StoreAnswer {
      */
     record Written(StoreVote vote, long writes, long sentAt) implements StoreAnswer {}
 
-    /** Nothing was written: another node was faster. Read again. */
+    /** Nothing was written, because another node was faster. The caller has to read again. */
     record Overtaken() implements StoreAnswer {}
 
-    /** Not known: it may have been written, or may still be. The same write may be asked for again, and counts from its first attempt. */
+    /** The write may have happened, or may still happen. The same write may be requested again, and counts from its first attempt. */
     record Unknown(Diagnostic problem) implements StoreAnswer {}
 
     /** The object cannot be used until somebody has solved the problem, or the network works again. */

@@ -15,7 +15,7 @@ import java.util.UUID;
  * @param lineage the longest history that a writer had applied
  */
 public record StoreRecord(UUID store, long writes, StoreVote vote, VoterState raft, Lineage lineage) {
-    /** As it is made for a new cluster. */
+    /** The record with which the store of a new cluster begins. */
     public static StoreRecord first(UUID store, long votersVersion) {
         return new StoreRecord(store, 1, StoreVote.resting(0, votersVersion), VoterState.EMPTY, Lineage.NONE);
     }

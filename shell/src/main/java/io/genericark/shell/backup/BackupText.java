@@ -31,7 +31,7 @@ public final class BackupText {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
-    /** For the checksum: it does not depend on the order of properties. */
+    /** Writes JSON with sorted properties, so that the checksum does not depend on their order. */
     private static final JsonMapper CANONICAL =
             JSON.rebuild().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
 

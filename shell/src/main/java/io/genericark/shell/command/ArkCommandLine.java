@@ -52,7 +52,7 @@ public final class ArkCommandLine {
     /** The only section of picocli's help. */
     private static final String HELP = "help";
 
-    /** In the order of the reference. */
+    /** All top-level commands, in the order of the reference. */
     private static final List<Class<?>> COMMANDS = List.of(
             StatusCommand.class,
             DoctorCommand.class,
@@ -91,7 +91,7 @@ public final class ArkCommandLine {
                 .execute(words.toArray(String[]::new));
     }
 
-    /** The same inside a node or for the web UI, which must not read the files that the words name. */
+    /** Runs a command inside a node or for the web UI. {@code @FILE} arguments are not expanded, because neither may read such files. */
     public static int execute(NodeAccess node, Console console, List<String> words) {
         return create(new Ark(console, node), console, root -> GRAMMAR.addSubcommand(root, words))
                 .setExpandAtFiles(false)

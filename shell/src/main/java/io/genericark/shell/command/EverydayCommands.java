@@ -12,7 +12,7 @@ import java.util.Set;
  * other setting of the user, start no program, and change the cluster only by submitting a command.
  */
 public final class EverydayCommands {
-    /** By the words that name them. The launcher has the same list, and their aliases. */
+    /** The everyday commands, each as the words that name it. The launcher has the same list, and their aliases. */
     public static final Set<String> NAMES = Set.of(
             "status",
             "why",

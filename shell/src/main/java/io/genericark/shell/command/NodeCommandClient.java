@@ -21,7 +21,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Has the node run one of the {@link EverydayCommands}, and passes on its output. Starts neither picocli nor Jackson's mapper. Change {@code ark.pl} with it. */
+/**
+ * Asks the node to run one of the {@link EverydayCommands}, and passes on its output. Starts neither picocli nor Jackson's
+ * mapper. Change {@code ark.pl} with it.
+ */
 public final class NodeCommandClient {
     private static final Duration FIRST_REPLY_WITHIN = Duration.ofSeconds(60);
 

@@ -17,7 +17,7 @@ record PartialGrammar(List<Class<?>> commands) {
         commands.forEach(root::addSubcommand);
     }
 
-    /** Only names and descriptions, to complete the first word. */
+    /** Adds only the names and descriptions of all commands, which is enough to complete the first word. */
     void addNames(CommandLine root) {
         for (var command : commands) {
             var spec = CommandSpec.create().name(annotation(command).name());
@@ -35,7 +35,10 @@ record PartialGrammar(List<Class<?>> commands) {
                 .ifPresentOrElse(root::addSubcommand, () -> addAll(root));
     }
 
-    /** The same without the siblings of an everyday subcommand, which only the advice after a usage error may need. */
+    /**
+     * Adds the command that the words name. An everyday subcommand comes without its siblings, which only the advice after
+     * a usage error may need.
+     */
     void addSubcommand(CommandLine root, List<String> words) {
         var name = name(words);
         if (name.size() < 2 || !EverydayCommands.NAMES.contains(String.join(" ", name))) {

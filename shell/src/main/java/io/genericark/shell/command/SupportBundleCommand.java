@@ -124,7 +124,7 @@ final class SupportBundleCommand extends Subcommand implements Callable<Integer>
         return Exit.OK.code();
     }
 
-    /** Without a node, most parts are missing for one reason. */
+    /** Groups the missing parts by reason: without a running node, most of them have the same one. */
     private static Map<String, List<String>> byReason(List<Bundle.Missing> missing) {
         var reasons = new LinkedHashMap<String, List<String>>();
         missing.forEach(each ->
@@ -263,7 +263,7 @@ final class SupportBundleCommand extends Subcommand implements Callable<Integer>
         }
     }
 
-    /** False when the secrets of this node cannot be read. */
+    /** Registers this node's secrets for redaction. Returns false if some of them cannot be read. */
     private static boolean addSecrets(ArkConfig config, Redaction redaction) {
         text(config.cluster().keyFile()).lines().forEach(redaction::add);
         var alerts = text(config.alertsFile());

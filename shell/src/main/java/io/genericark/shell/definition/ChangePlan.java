@@ -26,7 +26,7 @@ public record ChangePlan(List<Change> changes, List<Kept> kept, List<Step> steps
     /** When changed parameters of running resources take effect. */
     public enum NewParameters {
         AT_NEXT_RESTORE,
-        /** Their hierarchies are restarted. */
+        /** Changed parameters apply at once: the hierarchies of their resources are restarted. */
         NOW
     }
 

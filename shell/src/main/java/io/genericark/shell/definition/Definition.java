@@ -90,14 +90,17 @@ public record Definition(
                 fencingOf(state));
     }
 
-    /** Without the parameters of nodes that were removed, which no command could set again. */
+    /** The fencing settings without the parameters of removed nodes, which no command could set again. */
     static @Nullable FencingSettings fencingOf(ClusterState state) {
         return state.fencing() == null
                 ? null
                 : onNodes(state.fencing().settings(), node -> Optional.of(node).filter(state.nodes()::containsKey));
     }
 
-    /** Without the colocations between resources of one service. A later dependency has made those void, and no command could set them again. */
+    /**
+     * The placement rules without the colocations between resources of one service. A later dependency has made those void,
+     * and no command could set them again.
+     */
     static PlacementRules rulesOf(ClusterState state) {
         var rules = state.policies().rules();
         for (var each : state.policies().rules().colocations().entrySet()) {
@@ -120,20 +123,20 @@ public record Definition(
                 .withMonitoring(Monitoring.ON);
     }
 
-    /** The same definition, which neither starts nor stops these resources. */
+    /** A copy that neither starts nor stops these resources. */
     public Definition leavingOpen(Collection<Tag> tags) {
         var fewer = new TreeMap<>(goals);
         tags.forEach(fewer::remove);
         return new Definition(pushed, resources, dependencies, fewer, monitoring, modes, rules, replication, fencing);
     }
 
-    /** The same definition, which leaves fencing open. */
+    /** A copy that says nothing about fencing. */
     public Definition withoutFencing() {
         return new Definition(pushed, resources, dependencies, goals, monitoring, modes, rules, replication, null);
     }
 
     /**
-     * The same definition for other nodes.
+     * A copy that is mapped to other nodes.
      *
      * @param place the node that takes the place of another; empty if none does
      */

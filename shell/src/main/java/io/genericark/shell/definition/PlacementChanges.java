@@ -30,7 +30,7 @@ record PlacementChanges(DryRunChanges changes, Definition wanted, Surplus surplu
         });
     }
 
-    /** Of the resources that are defined; they exist by now. */
+    /** Plans the changes to the policies of the defined resources, which exist by this step. */
     void policies() {
         for (var next : wanted.resources().values()) {
             var tag = next.tag();

@@ -33,7 +33,7 @@ public record Push(SortedSet<NodeId> to, SortedSet<String> helpers) {
         return new Push(kit.to(), helpers);
     }
 
-    /** Without the nodes that were removed. If all were, they stay: an empty list would mean every node. */
+    /** A copy without the removed nodes. If all were removed they stay, because an empty list would mean every node. */
     Push among(Set<NodeId> members) {
         var present = new TreeSet<>(to);
         present.retainAll(members);

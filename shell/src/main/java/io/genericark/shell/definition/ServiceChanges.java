@@ -70,7 +70,7 @@ record ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus)
         }
     }
 
-    /** Before resources are started, so that they are not started there. */
+    /** Drains the nodes that are defined as drained. That comes before resources are started, so that they do not start there. */
     void standBy() {
         wanted.modes().forEach((node, mode) -> {
             if (mode == NodeMode.STANDBY) {
@@ -171,7 +171,7 @@ record ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus)
         }
     }
 
-    /** Only what runs on one node can be joined, and all of it must be able to run there. */
+    /** Prepares two hierarchies for a new dependency: they can be joined only if they run on one node, on which all members can run. */
     private void bringTogether(Dependency needs) {
         var both = Stream.of(needs.parent(), needs.child())
                 .filter(tag -> state().resources().containsKey(tag))
@@ -257,7 +257,7 @@ record ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus)
         return hierarchy.members().stream().allMatch(tag -> priorities(tag).containsKey(node));
     }
 
-    /** As wanted; what is not defined stays as it is. */
+    /** A resource's priorities as the definition wants them, or its current ones if it is not defined. */
     private SortedMap<NodeId, Integer> priorities(Tag tag) {
         var next = wanted.resources().get(tag);
         return next == null || !DefinitionChanges.isSame(resource(tag), next)
@@ -304,7 +304,7 @@ record ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus)
         wanted.goals().keySet().forEach(tag -> start(tag, seen));
     }
 
-    /** Its neighbours start first, because their nodes decide where it may run. */
+    /** Plans the start of a resource. Its neighbours start first, because their nodes decide where it may run. */
     private void start(Tag tag, Set<Tag> seen) {
         if (isToBeStarted(tag)
                 && Hierarchies.parents(state(), tag).stream().noneMatch(this::isToBeStarted)

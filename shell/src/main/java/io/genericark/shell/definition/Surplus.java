@@ -2,8 +2,8 @@ package io.genericark.shell.definition;
 
 /** What happens to things that a cluster has and a definition lacks. */
 public enum Surplus {
-    /** They stay, and are named. */
+    /** What the definition lacks stays in the cluster, and the plan names it. */
     KEEP,
-    /** They are removed, so that the cluster is exactly as defined. */
+    /** What the definition lacks is deleted, so that the cluster is exactly as defined. */
     DELETE
 }

@@ -36,7 +36,7 @@ public final class ClusterStop {
      */
     public record Start(List<Command> commands, List<Tag> held) {}
 
-    /** No node can take a service when the first owner goes into standby, so nothing moves. */
+    /** The commands that stop the cluster. Where that drains each node, the owners come last, so that no node can take over a service. */
     public static List<Command> stop(ClusterState state) {
         if (state.has(Feature.EXPLICIT_MODES)) {
             return state.isStopped() ? List.of() : List.of(new Command.StopCluster());

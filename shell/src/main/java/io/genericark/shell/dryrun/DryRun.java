@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * with the cluster's own state machine; changes nothing else. Not safe for threads; one use.
  */
 public final class DryRun {
-    /** More passes than any plan needs: each places or releases at least one hierarchy. */
+    /** The most passes of a dry run. No plan needs as many, because each pass places or releases at least one hierarchy. */
     private static final int MAX_PASSES = 100;
 
     private static final String BY = "rehearsal";

@@ -30,21 +30,21 @@ import java.util.stream.Stream;
 public record Impact(Kind kind, Tag service) {
     /** What happens to the service, worst first. */
     public enum Kind {
-        /** It is extended to no node any more. */
+        /** The service is no longer extended to any node. */
         NO_NODE,
-        /** It is still wanted, and no node runs it. */
+        /** The service is still wanted, but no node runs it. */
         STOPS,
-        /** It starts on a copy of its data that lacks writes. */
+        /** The service starts on a copy of its data that lacks writes. */
         OLD_COPY,
-        /** Its maintenance ends, and it is checked and recovered with parameters that have been replaced since its start. */
+        /** The service's maintenance ends, and it is checked and recovered with parameters that have been replaced since its start. */
         OLD_PARAMETERS,
-        /** It starts without a dependency that its parameters imply. */
+        /** The service starts without a dependency that its parameters imply. */
         UNORDERED,
-        /** It stops on its node, and starts on another one. */
+        /** The service stops on its node, and starts on another one. */
         MOVES,
-        /** It runs, and no other node could take it over any more. */
+        /** The service runs, but no other node could take it over any more. */
         NO_STANDBY,
-        /** It has a standby, which has no quorum any more if the owner fails. */
+        /** The service has a standby, but that would have no quorum if the owner failed. */
         NO_QUORUM
     }
 

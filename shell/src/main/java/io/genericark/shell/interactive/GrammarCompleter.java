@@ -108,7 +108,7 @@ final class GrammarCompleter implements Completer {
         return inTime(() -> FileNames.of(typed).stream().map(name -> candidate(name, null, 0)));
     }
 
-    /** None if the lookup takes too long: the node may be frozen, or a mount may hang. */
+    /** Looks up candidates, and returns none if that takes too long: the node may be frozen, or a mount may hang. */
     private List<Candidate> inTime(Supplier<Stream<Candidate>> lookup) {
         var found = new FutureTask<>(() -> lookup.get().toList());
         Thread.ofVirtual().start(found);
@@ -177,7 +177,7 @@ final class GrammarCompleter implements Completer {
                         rank(option)));
     }
 
-    /** Those of the command itself first. */
+    /** An option's place among the candidates: the command's own options first, then inherited ones, then dangerous ones. */
     private static int rank(OptionSpec option) {
         if (DANGEROUS.contains(option.longestName())) {
             return 2;
@@ -204,7 +204,7 @@ final class GrammarCompleter implements Completer {
                 .map(value -> candidate(done + value, null, 0));
     }
 
-    /** After {@code =}, {@code :} and {@code /} the same word continues. */
+    /** Makes a candidate. One that ends in {@code =}, {@code :} or {@code /} is incomplete, so no space follows it. */
     private static Candidate candidate(String word, @Nullable String description, int rank) {
         var complete = !word.endsWith("=") && !word.endsWith(":") && !word.endsWith("/");
         var shown = description == null || description.isEmpty() ? null : Printable.of(description);

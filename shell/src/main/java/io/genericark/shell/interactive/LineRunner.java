@@ -24,7 +24,7 @@ import java.util.function.ToIntBiFunction;
 /** Runs command lines of a script or of the shell. For one thread. */
 public final class LineRunner {
     private static final Duration WATCH_EVERY = Duration.ofSeconds(2);
-    /** As in a shell script. */
+    /** The suffix with which a script continues after a failed command, as in a shell script. */
     private static final String ANYWAY = "|| true";
     /** Exit codes of commands that did what they were asked for, and found something. */
     private static final Set<Integer> FINDINGS = Set.of(Exit.DEGRADED.code(), Exit.HAS_CHANGES.code());
@@ -34,7 +34,7 @@ public final class LineRunner {
     private final Consumer<List<String>> pager;
     private final ToIntBiFunction<Console, List<String>> commands;
 
-    /** Without a pager: {@code | less} prints everything. */
+    /** Creates a runner that has no pager: {@code | less} prints everything. */
     public LineRunner(Console console, Map<String, String> environment) {
         this(console, environment, (to, words) -> ArkCommandLine.execute(to, environment, words));
     }

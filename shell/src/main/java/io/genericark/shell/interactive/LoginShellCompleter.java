@@ -50,7 +50,7 @@ public final class LoginShellCompleter {
         return candidates(new GrammarCompleter(console, environment, PATIENCE), line);
     }
 
-    /** The same inside a node. */
+    /** The completions of a line, computed inside a node. */
     public static List<String> candidates(Console console, NodeAccess node, String line) {
         return candidates(new GrammarCompleter(console, _ -> node, PATIENCE), line);
     }

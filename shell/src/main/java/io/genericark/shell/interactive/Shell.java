@@ -195,7 +195,7 @@ public final class Shell {
         console.tell("ark: " + language.text(message));
     }
 
-    /** On a dumb terminal JLine leaves the cursor after {@code ^C}. */
+    /** Starts a new line on a dumb terminal, where JLine leaves the cursor after {@code ^C}. */
     private void endLineOfDumb() {
         if (isDumb(terminal)) {
             terminal.writer().println();

@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 final class CommandText {
     /** How a line ends. */
     enum Ending {
-        /** It has words, and they are the last. */
+        /** The line has words, and ends the command. */
         COMPLETE,
-        /** With a backslash. */
+        /** The line ends with a backslash, so the command continues. */
         CONTINUED,
-        /** It is blank, or only a comment. */
+        /** The line is blank, or only a comment. */
         EMPTY
     }
 
@@ -87,7 +87,7 @@ final class CommandText {
         wordStart = text.append(separator).length();
     }
 
-    /** Without a {@code $} before the command, {@code > FILE} is a redirection. */
+    /** The position after a pasted prompt, or 0. Without a {@code $} before the command, {@code > FILE} is a redirection and no prompt. */
     private int afterPrompt(String line) {
         var isFirst = text.isEmpty();
         var prompt = (isFirst ? PROMPT : hasPrompt ? SECOND_PROMPT : SECOND_PROMPT_AND_OPTION).matcher(line);

@@ -40,7 +40,7 @@ public final class ScriptLines {
         return reading(text).commands();
     }
 
-    /** The same for the text of a line editor. That reads CR and LF as a line break each, so CRLF arrives as two. */
+    /** Splits the text of a line editor into commands. The editor reads CR and LF as a line break each, so CRLF arrives as two. */
     public static List<ScriptLine> ofEditor(String text) {
         var isDoubled = text.strip().replace("\n\n", "").indexOf('\n') < 0;
         return of(isDoubled ? text.replace("\n\n", "\n") : text);

@@ -17,7 +17,7 @@ public final class Words {
 
     private Words() {}
 
-    /** For a line reader: it reads on while the last command is continued. */
+    /** The parser for the line reader, which makes it read on while the last command is continued. */
     public static DefaultParser parser() {
         return new DefaultParser() {
             @Override

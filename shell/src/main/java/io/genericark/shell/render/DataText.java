@@ -71,7 +71,7 @@ public final class DataText {
                 && (!replication.isOn() || (election != null && election.positionOf(copy.node()) != null));
     }
 
-    /** Not wrapped, so that commands can be copied. */
+    /** The advice for a copy that is not current. It is not wrapped, so that commands can be copied. */
     private static Message next(DataView.Copy copy, ClusterSnapshot snapshot) {
         if (snapshot.state().placementOf(copy.tag()).owner() == null) {
             return Message.of(

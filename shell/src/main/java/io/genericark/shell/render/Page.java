@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * value can begin a line or control the terminal.
  */
 public record Page(int width, Paint paint, Branches branches, Language language) {
-    /** No line of Japanese begins with one of these. */
+    /** The characters with which no line of Japanese may begin. */
     private static final String CLOSING = "、。）」ーっゃゅょッャュョ";
     /** Text is never wrapped narrower than this. */
     private static final int LEAST_TEXT = 20;
@@ -23,10 +23,10 @@ public record Page(int width, Paint paint, Branches branches, Language language)
     /** Output that does not go to a terminal is never wrapped. */
     public static final int UNLIMITED = Integer.MAX_VALUE;
 
-    /** No terminal: no colour, no wrapping. */
+    /** The page for output that is not a terminal: no colour, no wrapping. */
     public static final Page PLAIN = new Page(UNLIMITED, Paint.NONE, Branches.ASCII);
 
-    /** In English. */
+    /** Creates a page in English. */
     public Page(int width, Paint paint, Branches branches) {
         this(width, paint, branches, Language.ENGLISH);
     }
@@ -48,7 +48,7 @@ public record Page(int width, Paint paint, Branches branches, Language language)
         return say(Message.unstructured(text));
     }
 
-    /** The same for lines that are all ark's own. */
+    /** Translates each line of a text that consists of ark's own words only. */
     public String ownLines(String text) {
         return text.lines().map(line -> language.ownText(line) + "\n").collect(Collectors.joining());
     }

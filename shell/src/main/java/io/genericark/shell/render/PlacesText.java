@@ -18,7 +18,7 @@ public final class PlacesText {
         this(snapshot, page, snapshot.state().resources().keySet());
     }
 
-    /** Of these resources only. */
+    /** Creates the text for the given resources only. */
     public PlacesText(ClusterSnapshot snapshot, Page page, Collection<Tag> tags) {
         resources = snapshot.state().resources().values().stream()
                 .filter(each -> tags.contains(each.tag()))

@@ -160,7 +160,7 @@ public final class ResourceText {
         });
     }
 
-    /** As the node on which it was last in service has observed it. */
+    /** Adds the lines about how the resource stops, as observed by the node on which it was last in service. */
     private void stop(Tracking tracking, CheckAfterRemove policy) {
         line("forced stop", forcedStop(tracking));
         var use = tracking.probesEveryStop(policy)
@@ -275,7 +275,7 @@ public final class ResourceText {
         return things.isEmpty() ? "-" : Names.of(things);
     }
 
-    /** As it is typed. */
+    /** A constant's name as the user types it. */
     private static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -207,7 +207,7 @@ public final class StatusText {
                 0);
     }
 
-    /** At the end, so that a line begins as scripts expect. */
+    /** The problem's message number in brackets. It goes at the end, so that a line begins as scripts expect. */
     private static String number(ProblemRow problem) {
         var number = problem.number();
         return number.isEmpty() ? "" : " [" + number + "]";

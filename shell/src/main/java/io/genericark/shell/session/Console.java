@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  */
 public record Console(
         PrintWriter out, PrintWriter err, Supplier<Page> pages, Person person, Time time, Language language) {
-    /** In English. */
+    /** Creates a console that speaks English. */
     public Console(PrintWriter out, PrintWriter err, Supplier<Page> pages, Person person, Time time) {
         this(out, err, pages, person, time, Language.ENGLISH);
     }
@@ -26,7 +26,7 @@ public record Console(
     }
     /** Answers questions, if there is a terminal. */
     public interface Person {
-        /** No terminal. */
+        /** Stands for a missing terminal: no question gets an answer. */
         Person NOBODY = question -> Optional.empty();
 
         /** The answer; empty without a terminal, and after Ctrl-C or Ctrl-D. */
@@ -65,12 +65,12 @@ public record Console(
         err.flush();
     }
 
-    /** True if there is somebody to ask. */
+    /** Whether there is a terminal on which to ask the user. */
     public boolean canAsk() {
         return !person.equals(Person.NOBODY);
     }
 
-    /** True if the answer is yes; fails without a terminal. */
+    /** Asks a yes-or-no question, and returns whether the answer is yes. Fails without a terminal. */
     public boolean confirms(String question) {
         if (!canAsk()) {
             throw Exit.USAGE.failure("this needs confirmation, and there is no terminal to ask on; pass --yes");

@@ -28,7 +28,7 @@ public record EachNode<T>(SortedMap<NodeId, T> answers, SortedMap<NodeId, Comman
         return new EachNode<>(Collections.unmodifiableSortedMap(answers), Collections.unmodifiableSortedMap(missing));
     }
 
-    /** Only the answers that arrive in this time. */
+    /** Asks all nodes at once, and returns the answers that arrive within this time. */
     static <T> Map<NodeId, T> askWithin(Duration longest, Collection<NodeId> nodes, Function<NodeId, T> question)
             throws InterruptedException {
         var answers = new ConcurrentHashMap<NodeId, T>();

@@ -39,7 +39,7 @@ public final class NodeAccess {
             return Duration.ofSeconds(1);
         }
 
-        /** False for a cluster in memory on which nothing is ever placed, so that no command can harm a service. */
+        /** Whether commands can harm a service. False for a cluster in memory, on which nothing is ever placed. */
         default boolean runsServices() {
             return true;
         }
@@ -57,7 +57,7 @@ public final class NodeAccess {
         });
     }
 
-    /** Without a socket: there are no events to watch. */
+    /** Creates an access that has no socket, and so no events to watch. */
     public NodeAccess(Transport transport, Time time) {
         this(Path.of(""), time, transport);
     }
@@ -76,7 +76,7 @@ public final class NodeAccess {
                 : new ClusterSnapshot(snapshot.state(), snapshot.report(), snapshot.nowMillis(), kitSources());
     }
 
-    /** The same in one request, without the sources of kits. */
+    /** Gets the cluster's snapshot in one request, without the sources of kits. */
     public ClusterSnapshot bareSnapshot() {
         var seen = ask(new AdminRequest.GetSnapshot(), AdminReply.Snapshot.class);
         return new ClusterSnapshot(seen.state(), seen.node(), time.nowMillis());
@@ -124,7 +124,7 @@ public final class NodeAccess {
         return ask(request, expected);
     }
 
-    /** This node, given up on when a request takes longer: it may be frozen. */
+    /** A copy that gives up on a request after this time, because the node may be frozen. */
     public NodeAccess within(Duration longest) {
         return new NodeAccess(socket, time, request -> {
             var answer = new FutureTask<>(() -> transport.ask(request));
@@ -165,7 +165,7 @@ public final class NodeAccess {
         return ask(new AdminRequest.RedeemToken(token), AdminReply.User.class);
     }
 
-    /** This node, through the socket of another user's role, and under that user's name. */
+    /** A copy that acts under another user's name, through the socket of that user's role. */
     public NodeAccess actingFor(AdminReply.User user) {
         return new NodeAccess(socket, time, request -> {
             try (var client = AdminClient.connect(user.permission().socket(socket))) {
@@ -216,8 +216,8 @@ public final class NodeAccess {
     }
 
     /**
-     * The same for a command that needs the kit. If the node does not know it, it reads its kits again first, because the files may just have
-     * been copied.
+     * The node's kits, for a command that needs the named one. If the node does not know it, it reads its kits again first,
+     * because the files may just have been copied.
      */
     public AdminReply.KitList kitsToUse(String name) {
         var known = kitsFor(name);

@@ -39,7 +39,7 @@ public record ClusterSettings(String name, List<NodeEntry> nodes, SortedMap<Stri
         return new ClusterSettings(NameRules.checked(name, "a cluster"), List.of(), new TreeMap<>());
     }
 
-    /** From a configuration; of its other settings only those whose paths pass. */
+    /** Reads the name and the nodes from a configuration, and the other settings whose paths {@code isShared} accepts. */
     static ClusterSettings read(Config written, Predicate<String> isShared) {
         var others = new TreeMap<String, ConfigValue>();
         written.entrySet().forEach(each -> {
@@ -54,7 +54,7 @@ public record ClusterSettings(String name, List<NodeEntry> nodes, SortedMap<Stri
     }
 
     /**
-     * With one more node.
+     * A copy with one more node.
      *
      * @throws IllegalArgumentException when there is one with this name
      */
@@ -67,7 +67,7 @@ public record ClusterSettings(String name, List<NodeEntry> nodes, SortedMap<Stri
         return new ClusterSettings(name, more, others);
     }
 
-    /** With one more setting; the value is text. */
+    /** A copy with one more setting, whose value is text. */
     public ClusterSettings with(String path, String value) {
         var more = new TreeMap<>(others);
         more.put(path, ConfigValueFactory.fromAnyRef(value));
@@ -75,7 +75,7 @@ public record ClusterSettings(String name, List<NodeEntry> nodes, SortedMap<Stri
     }
 
     /**
-     * With a store, and with a timing for it.
+     * A copy with a store, and with the timing profile that suits it.
      *
      * @throws IllegalArgumentException when the text names no place; the message says why
      */
@@ -98,7 +98,7 @@ public record ClusterSettings(String name, List<NodeEntry> nodes, SortedMap<Stri
         return nodes.stream().filter(node -> node.name().equals(id)).findFirst();
     }
 
-    /** As lines of a configuration file. */
+    /** The settings as lines of a configuration file. */
     String text() {
         var text = new StringBuilder(NAME + " = " + Hocon.text(name) + "\n" + NODES + " = [\n");
         nodes.forEach(node -> text.append("  ").append(node.text()).append('\n'));

@@ -12,7 +12,7 @@ public final class ExistingKey {
     private ExistingKey() {}
 
     /**
-     * Its key, if there is such a file. Blocks on the disk.
+     * Reads the key file; empty if it does not exist. Blocks on the disk.
      *
      * @throws IOException when the file cannot be used; the message is for the operator
      */

@@ -53,7 +53,7 @@ public record ExistingNode(NodeId name, ClusterSettings cluster, Path keyFile) {
         }
     }
 
-    /** For another file for other machines: this one stays as it is. */
+    /** The plan that writes a new join file for other machines, and leaves this machine as it is. */
     public NodePlan plan(Place place) throws IOException {
         var self = cluster.node(name)
                 .orElseThrow(() -> new IllegalArgumentException(

@@ -55,7 +55,7 @@ public record Joining(JoinFile file, String from) {
         }
     }
 
-    /** For a machine that is in the file. */
+    /** The plan for a machine that the join file already lists. */
     public NodePlan known(Place place, Optional<NodeId> name, MachineAddresses here) {
         var cluster = file.cluster();
         var self = OwnEntry.find(cluster, name, here)
@@ -66,7 +66,7 @@ public record Joining(JoinFile file, String from) {
         return new NodePlan(place, cluster, self, file.key(), Origin.JOINED);
     }
 
-    /** For a machine that is to be added to the cluster. It needs no store: that of two nodes goes when a third one comes. */
+    /** The plan for a machine that is to be added to the cluster. It needs no store: two nodes give theirs up when a third one joins. */
     public NodePlan added(Place place, List<NodeEntry> news, MachineAddresses here) {
         if (news.size() != 1) {
             throw new IllegalArgumentException(

@@ -24,7 +24,7 @@ public record MachineAddresses(List<Local> all) {
         }
     }
 
-    /** Those of this machine at present. */
+    /** Reads this machine's current addresses. */
     public static MachineAddresses read() {
         try {
             return new MachineAddresses(NetworkInterface.networkInterfaces()
@@ -53,7 +53,7 @@ public record MachineAddresses(List<Local> all) {
                 || all.stream().anyMatch(each -> each.address().equals(address));
     }
 
-    /** Those that other machines may reach. */
+    /** The addresses that other machines may reach: neither loopback nor link-local ones. */
     List<Local> reachable() {
         return all.stream()
                 .filter(each ->
@@ -61,7 +61,7 @@ public record MachineAddresses(List<Local> all) {
                 .toList();
     }
 
-    /** The one that other machines most probably use. */
+    /** The address that other machines most probably use. */
     Optional<String> first() {
         return reachable().stream().findFirst().map(each -> each.address().getHostAddress());
     }

@@ -102,7 +102,10 @@ public final class MachineCheck {
         return found;
     }
 
-    /** The same for a node that runs. Its ports are checked if it is the node of {@code /etc/ark/ark.conf}. Blocks. */
+    /**
+     * Finds what the firewall and SELinux restrict for a running node. Its ports are checked if it is the node of
+     * {@code /etc/ark/ark.conf}. Blocks.
+     */
     public static List<Diagnostic> restrictions(NodeId node) throws InterruptedException {
         var found = new ArrayList<Diagnostic>();
         try {

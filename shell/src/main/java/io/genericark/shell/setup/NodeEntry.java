@@ -30,12 +30,12 @@ public record NodeEntry(NodeId name, NodeRole role, HostPort address, List<HostP
 
         public static final Ports DEFAULT = from(USUAL);
 
-        /** This port for consensus, and the next one for heartbeats. */
+        /** Uses the given port for consensus, and the next one for heartbeats. */
         public static Ports from(int first) {
             return new Ports(first, first + 1);
         }
 
-        /** Those of a node. */
+        /** The ports that a node uses. */
         static Ports of(NodeEntry node) {
             return new Ports(node.address().port(), node.paths().getFirst().port());
         }
@@ -54,7 +54,7 @@ public record NodeEntry(NodeId name, NodeRole role, HostPort address, List<HostP
         return of(text.substring(0, at).strip(), text.substring(at + 1), role, ports);
     }
 
-    /** The same with the name apart. */
+    /** Makes an entry from a name and a comma-separated list of numeric addresses. */
     static NodeEntry of(String name, String addresses, NodeRole role, Ports ports) {
         var id = new NodeId(NameRules.checked(name, "a node"));
         var paths = Stream.of(addresses.split(",", -1))
@@ -85,7 +85,7 @@ public record NodeEntry(NodeId name, NodeRole role, HostPort address, List<HostP
         return addresses().stream().anyMatch(InetAddress::isLoopbackAddress);
     }
 
-    /** As one line of {@code ark.nodes}. */
+    /** The entry as one line of {@code ark.nodes}. */
     String text() {
         return "{ name = " + Hocon.text(name.value()) + (role == NodeRole.WITNESS ? ", role = witness" : "")
                 + ", address = \"" + address + "\", paths = ["

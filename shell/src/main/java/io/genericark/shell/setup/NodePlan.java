@@ -19,13 +19,13 @@ public record NodePlan(Place place, ClusterSettings cluster, NodeEntry self, Key
 
     /** Where the settings come from. */
     public enum Origin {
-        /** From options or answers: this is the first machine, and the others need a {@link JoinFile}. */
+        /** The settings come from options or answers: this is the first machine, and the others need a {@link JoinFile}. */
         GIVEN,
-        /** From the join file of another node. */
+        /** The settings come from the join file of another node. */
         JOINED,
-        /** The same, but this machine is new to the cluster, which has to add it. */
+        /** The settings come from a join file, but this machine is new to the cluster, which has to add it. */
         ADDED,
-        /** From the configuration that this machine has. */
+        /** The settings come from this machine's existing configuration. */
         PRESENT
     }
 
@@ -35,7 +35,7 @@ public record NodePlan(Place place, ClusterSettings cluster, NodeEntry self, Key
                 + Hocon.text(self.name().value()) + "\n" + cluster.text() + place.settings();
     }
 
-    /** In an installation, or in a checkout. */
+    /** The path of {@code reference.conf}, in an installation or in a checkout. */
     private static String reference() {
         var home = Path.of(Objects.requireNonNullElse(System.getProperty("ark.home"), "/opt/ark"));
         return Stream.of("reference.conf", "runtime/config/src/main/resources/reference.conf")

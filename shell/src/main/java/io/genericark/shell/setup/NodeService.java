@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** The service that runs the node of an installed machine. */
 public interface NodeService {
-    /** That of this machine. Not for tests. */
+    /** The real service of this machine, under Windows or systemd. Not for tests. */
     static NodeService ofMachine() {
         return Services.ofMachine().<NodeService>map(WindowsService::new).orElse(SystemdService.OF_MACHINE);
     }
@@ -15,7 +15,7 @@ public interface NodeService {
     /** Starts it, now and at every boot. Returns why that failed. Blocks. */
     Optional<String> start() throws InterruptedException;
 
-    /** How an operator does the same. */
+    /** The command with which an operator starts the service. */
     String startCommand();
 
     /** How an operator finds out why it did not start. */

@@ -12,7 +12,7 @@ public final class OtherNodes {
 
     private OtherNodes() {}
 
-    /** Those that do not answer. Blocks for about a second at most. */
+    /** The nodes that do not answer. Blocks for about a second at most. */
     public static List<NodeEntry> silent(List<NodeEntry> nodes) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var answers = nodes.stream()

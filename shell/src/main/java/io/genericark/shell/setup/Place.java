@@ -11,7 +11,7 @@ import java.nio.file.Path;
 
 /** Where the files of a node are. */
 public record Place(Path directory, Kind kind) {
-    /** That of an installed machine. */
+    /** The system-wide place that an installed node uses. */
     public static final Place MACHINE = new Place(Platform.CURRENT.configDirectory(), Kind.MACHINE);
 
     /** The path of a socket, with the NUL at its end, must fit into {@code sun_path}. */
@@ -23,7 +23,7 @@ public record Place(Path directory, Kind kind) {
     public enum Kind {
         /** The machine's: state, sockets and scripts are in their usual places. */
         MACHINE,
-        /** Any user's: everything is below one directory. */
+        /** A place that any user can set up: everything is below one directory. */
         DIRECTORY
     }
 
@@ -58,7 +58,7 @@ public record Place(Path directory, Kind kind) {
         return directory.resolve("secrets");
     }
 
-    /** For the other nodes. */
+    /** The file with which the other nodes join. */
     public Path joinFile() {
         return directory.resolve("join.conf");
     }

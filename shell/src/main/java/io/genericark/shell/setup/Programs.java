@@ -8,7 +8,7 @@ import java.util.OptionalInt;
 
 /** Runs the programs that a check of this machine asks. Blocks, but not for ever. */
 interface Programs {
-    /** Those of this machine, with their output in English. Not for tests. */
+    /** Runs the real programs of this machine, with their output in English. Not for tests. */
     Programs OF_MACHINE = command -> {
         var builder = new ProcessBuilder(command);
         builder.environment().put("LC_ALL", "C");

@@ -9,7 +9,7 @@ import java.util.Comparator;
 record ScratchDirectory(Path path) implements AutoCloseable {
     private static final String NAME = ".ark-init-";
 
-    /** Among the temporary files. */
+    /** Creates a scratch directory among the system's temporary files. */
     static ScratchDirectory make() throws IOException {
         return new ScratchDirectory(Files.createTempDirectory(NAME));
     }

@@ -31,7 +31,7 @@ public final class StoreCheck {
 
     /** What may be at the place. */
     enum Expected {
-        /** Nothing: a new cluster never takes over a store. */
+        /** The location must hold no store yet: a new cluster never takes one over. */
         NOTHING,
         /** A store, if the cluster has formed already. */
         ANY

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param units where unit files are
  */
 record SystemdService(String systemctl, Path booted, List<Path> units) implements NodeService {
-    /** That of this machine. Not for tests. */
+    /** The service under the real systemd of this machine. Not for tests. */
     static final SystemdService OF_MACHINE = new SystemdService(
             "systemctl",
             Path.of("/run/systemd/system"),

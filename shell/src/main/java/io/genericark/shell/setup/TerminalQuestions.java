@@ -33,7 +33,7 @@ public final class TerminalQuestions implements Questions, AutoCloseable {
                 .build();
     }
 
-    /** On the terminal of this process. The interactive shell has it already, and cannot share it. */
+    /** Opens the terminal of this process for questions. Fails inside the interactive shell, which cannot share it. */
     public static TerminalQuestions open(Language language) throws IOException {
         try {
             return new TerminalQuestions(

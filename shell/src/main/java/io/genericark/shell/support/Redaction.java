@@ -71,7 +71,7 @@ public final class Redaction {
         value.forEach(this::addAllIn);
     }
 
-    /** The same for a configuration file. */
+    /** Registers for redaction every secret value in the text of a configuration file. */
     public void addAllIn(String configuration) {
         var names = NAME.matcher(configuration);
         while (names.find()) {
@@ -174,7 +174,7 @@ public final class Redaction {
                 : text.substring(quote.length(), text.length() - quote.length());
     }
 
-    /** So that JSON stays JSON, also JSON within a string. */
+    /** The quote with which a value begins. Its replacement gets the same, so that JSON stays valid, also within a string. */
     private static String quote(String value) {
         if (value.startsWith("\\\"")) {
             return "\\\"";

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record AuditRow(
         long atMillis, String by, String node, String request, String result, String answer, long index) {
-    /** The same index of a later cluster of that name is another command. */
+    /** Entries with the same log index are one command only within this time: a later cluster of the same name reuses the indexes. */
     private static final long SAME_COMMAND_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     private record Command(long index, long atMillis) {

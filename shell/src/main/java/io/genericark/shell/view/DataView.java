@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The copies of replicated data, on each node that their resource is extended to. */
 public final class DataView {
-    /** In place of the state of a copy that no check has reported. */
+    /** The state that is shown for a copy that no check has reported. */
     public static final String UNKNOWN = "unknown";
 
     /**

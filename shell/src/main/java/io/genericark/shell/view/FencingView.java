@@ -46,7 +46,7 @@ public final class FencingView {
                 .toList();
     }
 
-    /** Until every node has checked whether it could shut the others down. */
+    /** The progress of a fencing change, which is done when every node has checked whether it could shut the others down. */
     public static Progress checked(ClusterSnapshot snapshot) {
         var fencing = snapshot.state().fencing();
         if (fencing == null) {

@@ -101,7 +101,7 @@ public record MonthReport(
         return kind == OperationKind.SWITCHOVER || kind == OperationKind.SWITCHBACK || kind == OperationKind.RESTART;
     }
 
-    /** By today's name of its hierarchy: an operator may have named any member. */
+    /** The service of an operation, by the current name of its hierarchy: an operator may have named any member. */
     private static String service(ClusterState state, OperationRow row) {
         return row.tags().stream()
                 .map(Tag::new)

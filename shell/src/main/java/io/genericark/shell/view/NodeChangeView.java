@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class NodeChangeView {
     private NodeChangeView() {}
 
-    /** Until the new node has joined, and the one that it replaces is removed. */
+    /** The progress of adding a node, which is done when it has joined, and any node that it replaces is removed. */
     public static Progress added(ClusterSnapshot snapshot, NodeId node) {
         var change = snapshot.state().reconfiguration().nodes();
         var known = snapshot.state().nodes().get(node);
@@ -36,7 +36,7 @@ public final class NodeChangeView {
                         Message.of("{} is not added: another command has undone it. Next: ark history events", node));
     }
 
-    /** Until the new node has joined, and the cluster knows its kits. */
+    /** The progress of adding a node, which is done when it has joined, and the cluster knows its kits. */
     public static Progress ready(ClusterSnapshot snapshot, NodeId node) {
         var added = added(snapshot, node);
         var known = snapshot.state().nodes().get(node);
@@ -51,7 +51,7 @@ public final class NodeChangeView {
                 : added;
     }
 
-    /** Until the new node has joined and the old one is removed. */
+    /** The progress of replacing a node, which is done when the new node has joined and the old one is removed. */
     public static Progress replaced(ClusterSnapshot snapshot, NodeId old, NodeId node) {
         return Stream.of(added(snapshot, node), removed(snapshot, old))
                 .filter(step -> !(step instanceof Progress.Done))
@@ -64,7 +64,7 @@ public final class NodeChangeView {
         return change != null && snapshot.report().node().equals(change.removing());
     }
 
-    /** Until the node is removed. */
+    /** The progress of removing a node. */
     public static Progress removed(ClusterSnapshot snapshot, NodeId node) {
         var change = snapshot.state().reconfiguration().nodes();
         if (change != null && node.equals(change.removing())) {

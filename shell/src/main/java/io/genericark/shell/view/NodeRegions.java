@@ -29,7 +29,10 @@ public record NodeRegions(Map<NodeId, String> regions) {
         regions = Map.copyOf(regions);
     }
 
-    /** From the definition: sites that are named after a region, and the regions in which {@code ec2-fencing} stops the nodes. */
+    /**
+     * The regions that the definition declares: sites that are named after a region, and those in which {@code ec2-fencing}
+     * stops the nodes.
+     */
     public static NodeRegions declared(Map<NodeId, String> sites, @Nullable FencingSettings fencing) {
         var regions = new TreeMap<>(sites);
         if (fencing != null && KitCompatibility.baseName(fencing.kit()).equals("ec2-fencing")) {
@@ -54,7 +57,7 @@ public record NodeRegions(Map<NodeId, String> regions) {
         return new NodeRegions(all);
     }
 
-    /** Without the nodes of other clusters, and those that were removed. */
+    /** A copy with only these members, which drops removed nodes and those of other clusters. */
     public NodeRegions only(Collection<NodeId> members) {
         var kept = new TreeMap<>(regions);
         kept.keySet().retainAll(members);

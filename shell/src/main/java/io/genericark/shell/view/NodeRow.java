@@ -93,7 +93,7 @@ public record NodeRow(
         };
     }
 
-    /** Its state with the cause, and for how long. */
+    /** The node's state, with its cause and how long ago it began. */
     Message presenceText(ClusterSnapshot snapshot) {
         var known = snapshot.state().nodes().get(new NodeId(node));
         var is =

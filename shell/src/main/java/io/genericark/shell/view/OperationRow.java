@@ -34,7 +34,7 @@ public record OperationRow(
         tags = List.copyOf(tags);
     }
 
-    /** True when it goes on. */
+    /** Whether the operation is still in progress. */
     public boolean isOpen() {
         return OperationResult.valueOf(result).isOpen();
     }

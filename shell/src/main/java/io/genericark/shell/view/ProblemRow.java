@@ -15,7 +15,7 @@ import java.util.List;
  * @param commands the command lines in {@code next} that can be typed as they are
  */
 public record ProblemRow(Severity severity, String subject, Message text, Message next, List<String> commands) {
-    /** With advice in words. */
+    /** Creates a row whose advice is text only, without commands. */
     public ProblemRow(Severity severity, String subject, Message text, Message next) {
         this(severity, subject, text, next, List.of());
     }
@@ -33,7 +33,7 @@ public record ProblemRow(Severity severity, String subject, Message text, Messag
         return of(Problem.found(found.what(), subject, found));
     }
 
-    /** Its number in the message catalogue; empty if it has none. */
+    /** The problem's number in the message catalogue; empty if it has none. */
     @JsonProperty
     public String number() {
         return MessageCatalogue.numberOf(text);

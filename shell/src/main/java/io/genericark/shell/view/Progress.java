@@ -57,7 +57,7 @@ public sealed interface Progress {
         }
     }
 
-    /** Until each of these is done or has failed. The result has a line for each. */
+    /** Combines several waits: in progress until each is done or has failed. The result has a line for each. */
     static Progress all(List<Progress> parts) {
         var going = parts.stream().filter(Going.class::isInstance).findFirst();
         if (going.isPresent()) {
@@ -69,7 +69,7 @@ public sealed interface Progress {
         return parts.stream().anyMatch(Failed.class::isInstance) ? new Failed(lines) : new Done(lines);
     }
 
-    /** Until the resource and what it needs are in service, on a given node or on any. */
+    /** The progress of a start, which is done when the resource and what it needs are in service, on the given node or on any. */
     static Progress toService(ClusterSnapshot snapshot, Tag tag, @Nullable NodeId on) {
         var state = snapshot.state();
         if (!snapshot.isWanted(tag)) {
@@ -115,7 +115,7 @@ public sealed interface Progress {
         };
     }
 
-    /** The same for a switchover, which another command may cancel while it is prepared. */
+    /** The progress of a switchover, which another command may cancel while it is prepared. */
     static Progress switchedOver(ClusterSnapshot before, ClusterSnapshot now, Tag tag, NodeId to) {
         if (now.isWanted(tag) && before.isWanted(tag)) {
             var placement = now.state().placementOf(tag);
@@ -130,7 +130,7 @@ public sealed interface Progress {
         return toService(now, tag, to);
     }
 
-    /** Of a hierarchy with a planned move. */
+    /** The progress of a hierarchy with a planned move: it is being prepared, or has failed. */
     private static Progress planned(ClusterSnapshot snapshot, Hierarchy hierarchy) {
         var name = hierarchy.name();
         var move = snapshot.state().placementOf(name).preparing().orElse(null);
@@ -141,7 +141,7 @@ public sealed interface Progress {
                         .message());
     }
 
-    /** Each reason once: the cause repeats that of the last failure. */
+    /** Why a hierarchy is out of service. Each reason appears once, although the placement's cause repeats the last failure. */
     private static Message whyOut(Placement placement) {
         var nodesByReason = new LinkedHashMap<Message, List<NodeId>>();
         placement
@@ -208,7 +208,7 @@ public sealed interface Progress {
         return new Done(done);
     }
 
-    /** Until the resource and what needs it are out of service. */
+    /** The progress of a stop, which is done when the resource and what needs it are out of service. */
     static Progress outOfService(ClusterSnapshot snapshot, Tag tag) {
         var state = snapshot.state();
         var placement = state.placementOf(tag);
@@ -238,7 +238,7 @@ public sealed interface Progress {
                 .orElse(new Done(Message.of("{} is out of service", tag)));
     }
 
-    /** Empty when no former owner of the hierarchy may still run one of these members. */
+    /** The progress while a former owner of the hierarchy may still run one of these members; empty when none may. */
     static Optional<Progress> unconfirmed(ClusterSnapshot snapshot, Tag hierarchy, Collection<Tag> members) {
         for (var node : snapshot.state().nodes().values()) {
             for (var member : members) {
@@ -255,7 +255,7 @@ public sealed interface Progress {
         return awaited.isEmpty() ? Optional.empty() : Optional.of(new Going(awaited));
     }
 
-    /** Until all joined nodes have written a pushed kit; the others write it when they join. */
+    /** The progress of a kit push, which is done when all joined nodes have written the kit; the others write it when they join. */
     static Progress pushed(ClusterSnapshot snapshot, String name) {
         var kit = snapshot.state().kits().pushed().get(name);
         if (kit == null) {
@@ -282,7 +282,7 @@ public sealed interface Progress {
                 away.isEmpty() ? "" : Message.of("; when they are back, also on {}", Names.of(away))));
     }
 
-    /** Until a node owns nothing, and these resources are in service again. */
+    /** The progress of a drain, which is done when the node owns nothing, and these resources are in service again. */
     static Progress drained(ClusterSnapshot snapshot, NodeId node, List<Tag> services) {
         return Stream.concat(
                         Stream.of(empty(snapshot, node)), services.stream().map(tag -> toService(snapshot, tag, null)))
@@ -292,7 +292,7 @@ public sealed interface Progress {
                         Message.of("{} is drained. To let it run resources again: ark node resume {}", node, node)));
     }
 
-    /** Until a node owns nothing. */
+    /** The progress of emptying a node, which is done when it owns nothing. */
     static Progress empty(ClusterSnapshot snapshot, NodeId node) {
         var left = Hierarchies.all(snapshot.state()).stream()
                 .filter(h -> node.equals(snapshot.state().placementOf(h.key()).owner()))

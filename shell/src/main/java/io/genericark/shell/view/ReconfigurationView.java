@@ -10,7 +10,7 @@ import io.genericark.core.health.ChangeProblems;
 public final class ReconfigurationView {
     private ReconfigurationView() {}
 
-    /** Until the cluster uses this timing and accepts the next change. */
+    /** The progress of a timing change, which is done when the cluster uses this timing and accepts the next change. */
     public static Progress timing(ClusterSnapshot snapshot, Timing wanted) {
         var change = snapshot.state().reconfiguration().timing();
         if (change != null && change.to().equals(wanted)) {

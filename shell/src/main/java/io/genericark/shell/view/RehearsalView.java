@@ -43,7 +43,7 @@ public record RehearsalView(List<Takeover> takeovers) {
         }
     }
 
-    /** Those that all its resources are extended to. */
+    /** The nodes to which all resources of a hierarchy are extended. */
     public static List<NodeId> nodes(ClusterState state, Hierarchy hierarchy) {
         return state.nodes().keySet().stream()
                 .filter(node -> hierarchy.members().stream()

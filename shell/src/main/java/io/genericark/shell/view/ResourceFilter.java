@@ -44,7 +44,7 @@ public final class ResourceFilter {
         UNKNOWN("unknown"),
         MAINTENANCE("maintenance");
 
-        /** As the page shows it. */
+        /** The key's label on the web page. */
         private final String label;
 
         State(String label) {
@@ -70,7 +70,7 @@ public final class ResourceFilter {
         status.hierarchies().forEach(service -> service.members().forEach(tag -> services.put(tag, service)));
     }
 
-    /** In the order of the status. A blank filter selects all resources. */
+    /** Selects the resources that match a filter, in the order of the status. A blank filter selects all. */
     public static Selection select(StatusView status, String text) {
         var filter = new ResourceFilter(status);
         var rows = new ArrayList<>(status.resources());
@@ -170,7 +170,7 @@ public final class ResourceFilter {
         return folded(constant.name()).replace('_', '-');
     }
 
-    /** Without case, and without the full-width forms of a Japanese keyboard. */
+    /** Normalizes text for matching: lower case, and without the full-width forms of a Japanese keyboard. */
     private static String folded(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
     }

@@ -89,7 +89,7 @@ public record StatusView(
                 DataView.replicated(state));
     }
 
-    /** Without the other services and their problems. Those of nodes stay: they concern every service. */
+    /** A copy with only this service and its problems. The problems of nodes stay, because they concern every service. */
     public StatusView only(Hierarchy hierarchy) {
         var members = hierarchy.members().stream().map(Tag::value).toList();
         var others = resources.stream().map(ResourceRow::tag).collect(Collectors.toCollection(TreeSet::new));

@@ -8,7 +8,10 @@ import io.genericark.core.MessageCode;
 public final class StoreChangeView {
     private StoreChangeView() {}
 
-    /** Until both nodes know that the chosen store votes, or it was dropped. A node that does not know it yet could not go on alone. */
+    /**
+     * The progress of a store change, which ends when both nodes know that the chosen store votes, or it was dropped. A
+     * node that does not know it yet could not continue alone.
+     */
     public static Progress progress(ClusterSnapshot snapshot) {
         var state = snapshot.state();
         var chosen = state.reconfiguration().store();

@@ -154,7 +154,7 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
         };
     }
 
-    /** True when the answering node owns it, and has released everything since. The state shows that only with quorum. */
+    /** Whether the answering node owns the placement, but has released everything since. The state shows that only with quorum. */
     private static boolean isReleasedHere(ClusterSnapshot snapshot, Placement placement) {
         return placement.isOwnedBy(snapshot.report().node(), snapshot.report().incarnation())
                 && snapshot.report().leaseLeftMillis() < 0

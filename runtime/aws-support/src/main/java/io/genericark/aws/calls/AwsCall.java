@@ -45,7 +45,7 @@ public record AwsCall(String action, String region, Effect effect, String what) 
         }
     }
 
-    /** The same for a call that takes its timeouts from these bounds each time. A read that times out is repeated. */
+    /** Runs a call that takes its timeouts from these bounds at each attempt. A read that times out is repeated. */
     public <R> R run(CallBounds bounds, Supplier<R> call) throws KitException {
         return run(effect == Effect.READ ? () -> bounds.repeating(call) : call);
     }

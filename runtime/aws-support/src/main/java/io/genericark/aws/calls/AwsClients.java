@@ -95,7 +95,7 @@ public final class AwsClients implements AutoCloseable {
                 UnaryOperator.identity());
     }
 
-    /** For simulated time: {@code timeouts} and {@code backoff} replace the waits inside the SDK. */
+    /** Creates clients for simulated time: {@code timeouts} and {@code backoff} replace the waits inside the SDK. */
     AwsClients(
             AwsCredentialsProvider credentials,
             SdkHttpClient http,

@@ -87,12 +87,12 @@ public final class CallBounds {
         return new CallBounds(timeLeft, attempt);
     }
 
-    /** The same for calls that must leave this much of the action's time. */
+    /** Bounds for calls that must leave {@code reserve} of the action's time unused. */
     public CallBounds leaving(Duration reserve) {
         return until(() -> timeLeft.get().minus(reserve));
     }
 
-    /** The same with another time left, for reads that may outlast the action. */
+    /** Bounds with another source of the remaining time, for reads that may outlast the action. */
     public CallBounds until(Supplier<Duration> left) {
         return new CallBounds(left, attempt, scheduler, new AtomicReference<>(GracePeriod.of(attempt)));
     }
@@ -111,7 +111,7 @@ public final class CallBounds {
         return attempt;
     }
 
-    /** For a call that changes nothing, within {@link AwsCall#run(CallBounds, Supplier)}. */
+    /** Sets the timeout of a call that changes nothing. Use it within {@link AwsCall#run(CallBounds, Supplier)}. */
     public Consumer<AwsRequestOverrideConfiguration.Builder> read() {
         Duration total = shorter(readAttempt.get(), leftForReads());
         return request -> request.apiCallTimeout(total);
@@ -160,7 +160,7 @@ public final class CallBounds {
         return atLeastShortest(timeLeft.get().multipliedBy(9).dividedBy(10));
     }
 
-    /** For a call that changes something; it is sent once. */
+    /** Sets the timeouts of a call that changes something; such a call is sent only once. */
     public Consumer<AwsRequestOverrideConfiguration.Builder> write() {
         Duration total = shorter(attempt, atLeastShortest(timeLeft.get()));
         return request -> request.apiCallTimeout(total).apiCallAttemptTimeout(total);

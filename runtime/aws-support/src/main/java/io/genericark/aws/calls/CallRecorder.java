@@ -79,7 +79,10 @@ final class CallRecorder implements ExecutionInterceptor {
         append(context.request(), attributes, describe(context.exception()).stream());
     }
 
-    /** Without the message, which names accounts and resources. */
+    /**
+     * Describes a failure by its status and code, or its class; empty for a successful dry run. The message is left out,
+     * because it names accounts and resources.
+     */
     private static Optional<String> describe(Throwable failure) {
         if (failure instanceof AwsServiceException answer && answer.awsErrorDetails() != null) {
             String code = Objects.requireNonNullElse(answer.awsErrorDetails().errorCode(), "without a code");

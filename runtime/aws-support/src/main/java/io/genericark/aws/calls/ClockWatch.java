@@ -29,7 +29,7 @@ final class ClockWatch implements ExecutionInterceptor {
     private static final Duration DOUBTFUL = Duration.ofSeconds(30);
 
     private static final Duration REFUSED = Duration.ofMinutes(5);
-    /** From here on the SDK corrects the time of the next request. */
+    /** The clock difference from which the SDK corrects the time of the next request. */
     private static final Duration CORRECTED = Duration.ofMinutes(4);
 
     private static final DateTimeFormatter SIGNED =

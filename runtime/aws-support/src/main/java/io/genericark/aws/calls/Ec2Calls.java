@@ -30,7 +30,7 @@ public record Ec2Calls(String region, Ec2Client reader, Ec2Client writer, CallBo
                 bounds.on(clients.scheduler()));
     }
 
-    /** The same with other bounds. */
+    /** A copy with other bounds. */
     public Ec2Calls with(CallBounds other) {
         return new Ec2Calls(region, reader, writer, other);
     }
@@ -45,7 +45,7 @@ public record Ec2Calls(String region, Ec2Client reader, Ec2Client writer, CallBo
         return AwsCall.write(action, region, what).run(() -> call.apply(writer));
     }
 
-    /** The same, but a read that EC2 throttles or fails is not repeated. */
+    /** A copy that does not repeat a read that EC2 throttles or fails. */
     public Ec2Calls withoutRetries() {
         return new Ec2Calls(region, writer, writer, bounds);
     }

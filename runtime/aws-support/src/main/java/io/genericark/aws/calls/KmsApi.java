@@ -50,7 +50,7 @@ record KmsApi(SdkHttpClient http, AwsCredentialsProvider credentials, AwsClients
                 });
     }
 
-    /** By the same rules as for a client of the SDK. */
+    /** The KMS endpoint, resolved by the same rules as for a client of the SDK. */
     URI endpoint() {
         return AwsClientEndpointProvider.builder()
                 .clientEndpointOverride(place.endpoint().orElse(null))

@@ -64,7 +64,7 @@ public final class Parallel {
         return all(timeLeft, WIDTH, pieces);
     }
 
-    /** The same, with this many at a time. */
+    /** Runs all pieces, {@code width} at a time, and cancels those that have not finished when the time is up. */
     public static <R extends @Nullable Object> List<Future<R>> all(
             Duration timeLeft, int width, List<? extends Callable<R>> pieces) throws KitException {
         try (ExecutorService threads = Executors.newFixedThreadPool(

@@ -26,7 +26,7 @@ public record PolicySimulation(AwsClients clients, Place place, CallBounds bound
 
     private static final String SIMULATE = "iam:SimulatePrincipalPolicy";
     private static final String COMPARE = "compare the role's policy with `ark kit iam`";
-    /** By partition, the region in which policies see a call to a global service. */
+    /** For each partition, the region in which policies see a call to a global service. */
     private static final Map<String, String> GLOBAL_REGIONS =
             Map.of("aws", "us-east-1", "aws-cn", "cn-northwest-1", "aws-us-gov", "us-gov-west-1");
 
@@ -35,7 +35,7 @@ public record PolicySimulation(AwsClients clients, Place place, CallBounds bound
     /** What IAM answers. */
     enum Decision {
         ALLOWED,
-        /** No policy of the role allows it. The resource's own policy still may. */
+        /** No policy of the role allows the call. The resource's own policy still may. */
         NOT_ALLOWED,
         /** A policy or the permissions boundary forbids it. */
         DENIED,

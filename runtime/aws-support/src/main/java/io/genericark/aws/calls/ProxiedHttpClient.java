@@ -20,7 +20,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 
 /** Sends requests through the {@link Proxies} of the environment, unless Java's system properties name one. Thread-safe. */
 final class ProxiedHttpClient implements SdkHttpClient {
-    /** Only a backstop: calls have their own limits. */
+    /** The socket's read timeout. It is only a backstop, because calls have their own limits. */
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
 
     private final Map<String, String> variables;

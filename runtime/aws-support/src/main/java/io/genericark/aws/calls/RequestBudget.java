@@ -24,7 +24,7 @@ public final class RequestBudget {
         this(atOnce, perSecond, System::nanoTime, Thread::sleep);
     }
 
-    /** The same, with a custom clock and wait. */
+    /** Creates a budget with a custom clock and a custom way to wait. */
     public RequestBudget(int atOnce, int perSecond, LongSupplier nanoTime, Pause pause) {
         this.atOnce = atOnce;
         this.perSecond = perSecond;

@@ -25,8 +25,8 @@ import software.amazon.awssdk.services.directconnect.DirectConnectClient;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /**
- * This node for the EC2 kits: its identity, and the clients with which it calls EC2. Thread-safe. Blocks when it has to query
- * the metadata service.
+ * Gives the EC2 kits this node's identity, and the clients with which it calls EC2. Thread-safe. Blocks when it has to
+ * query the metadata service.
  */
 public final class AwsNode {
 
@@ -45,7 +45,7 @@ public final class AwsNode {
         this(clients, environment, AwsNode::mac);
     }
 
-    /** The same, with {@code macs} to look up the MAC address of an interface by its name. */
+    /** @param macs looks up the MAC address of an interface by its name */
     public AwsNode(AwsClients clients, Map<String, String> environment, Function<String, Optional<String>> macs) {
         this.clients = clients;
         this.environment = environment;
@@ -123,7 +123,7 @@ public final class AwsNode {
         return clients.reader(DirectConnectClient.class, DirectConnectClient::builder, place);
     }
 
-    /** The same calls as dry runs; see {@link AwsClients#trier}. */
+    /** EC2 calls that are all sent as dry runs; see {@link AwsClients#trier}. */
     public Ec2Calls ec2Trial(NodeSettings settings, String region, Optional<Role> role, CallBounds bounds) {
         Ec2Client trier = clients.trier(Ec2Client.class, Ec2Client::builder, place(settings, region, role));
         return new Ec2Calls(region, trier, trier, bounds);

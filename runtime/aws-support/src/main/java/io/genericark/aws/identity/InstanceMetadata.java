@@ -155,7 +155,7 @@ public final class InstanceMetadata {
             return send(http, request).orElseThrow(() -> refused(request, 404));
         }
 
-        /** Empty if the instance has no such value. */
+        /** Reads the metadata at this path; empty if the instance has no such value. */
         Optional<String> find(String path) throws KitException {
             return send(http, get(path));
         }

@@ -22,10 +22,10 @@ public record NodeSettings(
 
     /** How an operator names a network interface of a node. */
     public sealed interface InterfaceName {
-        /** By its id in EC2. */
+        /** An interface that is named by its id in EC2. */
         record Id(EniId value) implements InterfaceName {}
 
-        /** By its name in the node's operating system, such as {@code ens6}. */
+        /** An interface that is named as in the node's operating system, such as {@code ens6}. */
         record Local(String value) implements InterfaceName {}
     }
 
@@ -53,7 +53,7 @@ public record NodeSettings(
                 Stream.concat(Stream.of(ofTheKit), Stream.of(ENI)).toArray(ParameterSpec[]::new));
     }
 
-    /** The same for a kit that uses no network interface. */
+    /** The kit's own parameters followed by the common ones, for a kit that uses no network interface. */
     public static List<ParameterSpec> specsWithoutEni(ParameterSpec... ofTheKit) {
         return Stream.of(Stream.of(ofTheKit), OWN.stream(), Stream.of(CallBounds.parameter()))
                 .flatMap(specs -> specs)
@@ -69,7 +69,7 @@ public record NodeSettings(
         return of(ParameterReader.unlessAuto(given, "eni").map(NodeSettings::interfaceName), given);
     }
 
-    /** The same for {@link #specsWithoutEni}. */
+    /** Reads the settings of a kit that declares its parameters with {@link #specsWithoutEni}. */
     public static NodeSettings withoutEni(Parameters given) {
         return of(Optional.empty(), given);
     }

@@ -20,18 +20,17 @@ public record PluginDirectories(
         INSPECTED
     }
 
-    /** With absolute paths. */
     public PluginDirectories {
         installed = installed.toAbsolutePath().normalize();
         program = program.map(directory -> directory.toAbsolutePath().normalize());
     }
 
-    /** For jars that are only loaded. */
+    /** Creates the directories for jars that are loaded without being inspected for mistakes. */
     public PluginDirectories(Path installed, Optional<Path> program, Optional<SignaturePolicy> signatures) {
         this(installed, program, signatures, Loading.PLAIN);
     }
 
-    /** For jars that need no signature. */
+    /** Creates the directories for jars that need no signature. */
     public PluginDirectories(Path installed, Optional<Path> program) {
         this(installed, program, Optional.empty());
     }

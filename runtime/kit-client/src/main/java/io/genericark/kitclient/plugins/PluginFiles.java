@@ -35,7 +35,7 @@ public final class PluginFiles {
     private final Path directory;
     private final Optional<Path> program;
 
-    /** For directories that need not exist. */
+    /** @param directories the plugin directories, which need not exist */
     public PluginFiles(PluginDirectories directories) {
         this.directory = directories.installed();
         this.program = directories.program();
@@ -45,7 +45,7 @@ public final class PluginFiles {
     public enum State {
         ENABLED,
         DISABLED,
-        /** Another one with the same id is installed. */
+        /** Another plugin file with the same id is installed in its place. */
         REPLACED
     }
 
@@ -62,7 +62,6 @@ public final class PluginFiles {
     public record PluginFile(
             Path path, String id, String version, String requires, String provider, List<String> needs, State state) {
 
-        /** Copies. */
         public PluginFile {
             needs = List.copyOf(needs);
         }

@@ -14,7 +14,6 @@ import java.util.Optional;
  */
 public record SignaturePolicy(List<Path> certificates, Optional<Path> shipped, Path copies, List<Path> newJars) {
 
-    /** Copies. */
     public SignaturePolicy {
         certificates = List.copyOf(certificates);
         newJars = List.copyOf(newJars);

@@ -14,7 +14,7 @@ import java.nio.file.Path;
  */
 public record AdapterSettings(Path ocfRoot, String systemctl, Path work, Path state, Path releaseScripts) {
 
-    /** With release scripts next to other state. */
+    /** Creates settings that keep the release scripts inside the state directory. */
     public AdapterSettings(Path ocfRoot, String systemctl, Path work, Path state) {
         this(ocfRoot, systemctl, work, state, state.resolve("release"));
     }
@@ -27,7 +27,7 @@ public record AdapterSettings(Path ocfRoot, String systemctl, Path work, Path st
         releaseScripts = releaseScripts.toAbsolutePath();
     }
 
-    /** With OCF and systemctl in their usual places. */
+    /** Settings with the OCF agents and systemctl in their usual places. */
     public static AdapterSettings usual(Path work, Path state) {
         return new AdapterSettings(
                 Path.of("/usr/lib/ocf"), "systemctl", work.resolve("adapters"), state.resolve("kits"));

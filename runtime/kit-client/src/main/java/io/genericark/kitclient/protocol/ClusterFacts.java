@@ -28,7 +28,7 @@ public record ClusterFacts(
         Optional<ActionTimeouts> timeouts) {
     public static final ClusterFacts NONE = new ClusterFacts(Ownership.UNKNOWN, Optional.empty(), Optional.empty());
 
-    /** While no move is prepared and no node is lost, and with the default policy. */
+    /** Creates the facts of a cluster in which no move is prepared and no node is lost, with the default policy. */
     public ClusterFacts(
             Ownership ownership, Optional<Replicable.Context> replication, Optional<ReplicaWatcher.Replica> replica) {
         this(ownership, replication, replica, Optional.empty(), false, Map.of(), Optional.empty());

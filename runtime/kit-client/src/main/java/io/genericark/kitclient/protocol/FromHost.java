@@ -56,7 +56,7 @@ public sealed interface FromHost {
             heldBack = List.copyOf(heldBack);
         }
 
-        /** Without warnings. */
+        /** Creates a message that has no warnings. */
         public Ready(
                 List<KitInfo> kits, List<RefusedFile> refused, List<KitFamily> families, List<UnloadedKit> unloaded) {
             this(kits, refused, families, unloaded, List.of(), List.of());

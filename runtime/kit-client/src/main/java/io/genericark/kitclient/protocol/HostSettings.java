@@ -37,7 +37,6 @@ public record HostSettings(
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    /** Copies. */
     public HostSettings {
         peers = List.copyOf(peers);
     }

@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 
 /** Explains why a file in a scripts directory counts as a helper, when somebody takes it for a kit. Reads the disk. */
 public final class IgnoredScript {
-    /** As Windows and its editors save a script. */
+    /** Matches a script's name as Windows and its editors may save it: in another case, or with {@code .txt} appended. */
     private static final Pattern MISNAMED_SCRIPT = Pattern.compile("(?i)(.+)(\\.(?:m?js|py))(?:\\.txt)?");
 
     private IgnoredScript() {}
 
     /**
-     * Empty if the directory has nothing with this name.
+     * Explains why the file with this name is not a kit; empty if the directory has no such file.
      *
-     * @param kit without an extension; a kit that was neither loaded nor refused
+     * @param kit the name, without an extension, of a kit that was neither loaded nor refused
      */
     public static Optional<String> why(Path directory, String kit) {
         return Stream.of(".js", ".mjs", ".py", ".sh", "")

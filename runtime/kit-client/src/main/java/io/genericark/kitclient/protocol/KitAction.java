@@ -153,18 +153,24 @@ public enum KitAction {
         NEVER,
         BY_START_OR_STOP,
         BY_FENCE,
-        /** By every action but the periodic checks that run in the background. */
+        /** The action is cancelled by every other one, except the periodic checks that run in the background. */
         BY_ANY_FOREGROUND
     }
 
     /** How a script kit provides an action. */
     public enum Script {
-        /** Only Java kits have it. */
+        /** Scripts cannot provide the action; only Java kits can. */
         NONE,
-        /** As a function, as a file in the kit's directory, or as the first argument of a kit that is one executable. */
+        /**
+         * A script provides the action as a function, as a file in the kit's directory, or as the first argument of a kit
+         * that is one executable.
+         */
         ANY_FORM,
         FUNCTION_OR_FILE,
-        /** As a function or an executable file. Another file is ignored: kits had notes of this name before it meant anything. */
+        /**
+         * A script provides the action as a function or an executable file. Any other file is ignored, because older kits
+         * may have notes of that name.
+         */
         IF_EXECUTABLE
     }
 

@@ -38,7 +38,7 @@ public interface MarkedContext extends KitContext {
         return Map.of();
     }
 
-    /** Like {@link #secretParameters()}, for any context. */
+    /** The {@link #secretParameters()} of any context; empty if it is not a marked one. */
     static Map<String, Path> secretParameters(KitContext ctx) {
         return ctx instanceof MarkedContext marked ? marked.secretParameters() : Map.of();
     }

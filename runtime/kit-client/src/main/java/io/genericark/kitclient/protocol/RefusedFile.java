@@ -37,7 +37,7 @@ public record RefusedFile(String file, String reason, Cause cause, List<String> 
                 .replaceFirst(""); // not every name is a valid Path
     }
 
-    /** True when the kit-host loads it again shortly. */
+    /** Whether the kit-host will try to load the file again shortly. */
     public boolean willBeRetried() {
         return cause != Cause.FAULTY;
     }

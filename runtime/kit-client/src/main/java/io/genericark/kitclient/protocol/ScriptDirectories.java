@@ -19,7 +19,7 @@ public record ScriptDirectories(Path own, Optional<Path> shipped, Set<String> wa
         wanted = Set.copyOf(wanted);
     }
 
-    /** With all kits. */
+    /** Creates the directories with all their kits included. */
     public ScriptDirectories(Path own, Optional<Path> shipped) {
         this(own, shipped, Set.of());
     }
@@ -29,7 +29,7 @@ public record ScriptDirectories(Path own, Optional<Path> shipped, Set<String> wa
         return new ScriptDirectories(directory, Optional.empty());
     }
 
-    /** A node's directory, and that of this program unless they are the same. */
+    /** A node's own directory together with the shipped kits of this program, unless both are the same directory. */
     public static ScriptDirectories withShipped(Path own) {
         return new ScriptDirectories(own, ofThisProgram().filter(shipped -> !isSame(shipped, own)));
     }

@@ -18,7 +18,7 @@ public final class StartDelay {
 
     private StartDelay() {}
 
-    /** Zero for a text that is no duration, such as the name of a secret. */
+    /** Parses the delay; zero for a text that is not a duration, such as the name of a secret. */
     public static Duration of(String text) {
         try {
             return Parameters.of(List.of(SPEC), Map.of(SPEC.name(), text)).duration(SPEC.name());

@@ -36,13 +36,13 @@ public sealed interface ToHost {
      */
     record Lease(long untilBoottimeNanos) implements ToHost {}
 
-    /** From now on, no external call of an action may take longer, whatever the action was started with. */
+    /** Sets the longest time that any external call of an action may take from now on, whatever the action was started with. */
     record LongestCall(long millis) implements ToHost {}
 
     /** The command to start when both node and guard have died: it releases all resources of the node. The last one counts. */
     record WhenOrphaned(ReleaseCommand command) implements ToHost {}
 
-    /** These kits may soon have to act: loads and warms up those that need it. A load is followed by {@code ready}. */
+    /** Asks the kit-host to load and warm up these kits, which may soon have to act. A load is followed by {@code ready}. */
     record Prepare(SortedSet<String> kits) implements ToHost {}
 
     /** Reads the kits again. Answered by {@code ready}. */

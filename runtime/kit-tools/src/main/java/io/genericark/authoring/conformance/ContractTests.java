@@ -52,12 +52,10 @@ public final class ContractTests {
 
     private ContractTests() {}
 
-    /** All of them. */
     public static List<ContractTest> all() {
         return ALL;
     }
 
-    /** Their names. */
     public static List<String> names() {
         return ALL.stream().map(ContractTest::name).toList();
     }

@@ -76,7 +76,7 @@ final class FaultInjector {
         }
     }
 
-    /** Without ARK_TAG, or the command would count as a process of the service. */
+    /** The environment of the command that injects the fault. It has no ARK_TAG, or the command would count as a process of the service. */
     private static Map<String, String> variables(KitFixture fixture) {
         Map<String, String> variables = fixture.subject().parameters().entrySet().stream()
                 .collect(Collectors.toMap(

@@ -100,7 +100,7 @@ public final class KitFixture implements AutoCloseable {
         return first().tag();
     }
 
-    /** Another resource of the same kit, until {@link #clear}. */
+    /** Adds another resource of the same kit, which exists until {@link #clear}. */
     TestedResource second(Map<String, String> parameters) {
         TestedResource second = TestedResource.of("", parameters);
         resources.add(second);
@@ -282,7 +282,7 @@ public final class KitFixture implements AutoCloseable {
         return untagged;
     }
 
-    /** Those that are not among the known ones, and do not end by themselves soon, as helpers do. */
+    /** The untagged processes that are not among the known ones. Waits briefly, so that short-lived helpers can end by themselves. */
     Set<Long> lastingUntaggedProcesses(Set<Long> known) throws InterruptedException {
         long end = System.nanoTime() + SETTLE.toNanos();
         while (true) {
@@ -295,7 +295,7 @@ public final class KitFixture implements AutoCloseable {
         }
     }
 
-    /** True unless all of these processes have ended. One may end by itself: a helper of the start. */
+    /** Whether any of these processes still runs. It is normal for some to end by themselves, such as a helper of the start. */
     boolean stillRuns(List<Long> service) {
         return stillRuns(first(), service);
     }

@@ -16,9 +16,9 @@ public record Result(String name, String sentence, Verdict verdict, String text,
     public enum Verdict {
         /** Kept. */
         PASS,
-        /** Not kept. */
+        /** The kit does not keep this promise of the contract. */
         FAIL,
-        /** Not tested. */
+        /** The promise was not tested. */
         SKIP
     }
 }

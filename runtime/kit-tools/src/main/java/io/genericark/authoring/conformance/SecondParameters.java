@@ -28,7 +28,7 @@ record SecondParameters(Map<String, String> values, Difference difference) {
     enum Difference {
         NONE,
         PORTS,
-        /** As the author said, so the two resources can run at the same time. */
+        /** The kit's author has given the parameters, so the two resources can run at the same time. */
         GIVEN
     }
 

@@ -37,7 +37,7 @@ public record Subject(
         Python python,
         List<String> hindering) {
 
-    /** One that nothing hinders. */
+    /** Creates a subject without a {@code hindering} command. */
     public Subject(
             String kit,
             String id,
@@ -52,7 +52,6 @@ public record Subject(
         this(kit, id, parameters, second, scripts, plugins, secrets, breaking, pidFile, python, List.of());
     }
 
-    /** Copies. */
     public Subject {
         parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
         second = Collections.unmodifiableSortedMap(new TreeMap<>(second));

@@ -15,7 +15,7 @@ record TestedResource(String tag, String id, Map<String, String> parameters) {
         parameters = Map.copyOf(parameters);
     }
 
-    /** With a tag that no other resource has. */
+    /** Creates a resource with a random tag, which no other resource has. */
     static TestedResource of(String id, Map<String, String> parameters) {
         return new TestedResource("kt-" + UUID.randomUUID().toString().substring(0, TAG_LENGTH), id, parameters);
     }

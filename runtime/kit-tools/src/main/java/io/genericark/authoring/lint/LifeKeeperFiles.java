@@ -72,7 +72,7 @@ final class LifeKeeperFiles {
         }
     }
 
-    /** Its code, and its first line if that names an interpreter. */
+    /** A script's lines of code, and its first line if that names an interpreter. Empty for a compiled program. */
     private static List<String> lines(Path file) {
         try (BufferedReader text = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
             SourceCode code = SourceCode.read(file);

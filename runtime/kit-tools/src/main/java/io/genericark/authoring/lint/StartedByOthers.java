@@ -17,7 +17,7 @@ final class StartedByOthers {
 
     private static final Pattern RELEASE_STEP = Pattern.compile("\\b(letGo|let_go)\\b");
 
-    /** As shell words, or as strings in a list. */
+    /** Matches a command that starts a container, written as shell words or as strings in a list. */
     private static final Pattern CONTAINER =
             Pattern.compile("\\b(docker|podman|nerdctl)\\b['\"\\s,\\w-]*\\b(run|start|up)\\b");
 

@@ -12,13 +12,13 @@ public record ApiRepository(Path directory) {
 
     private static final String API = "io/genericark/plugin-api";
 
-    /** That of the running program. */
+    /** The Maven repository that comes with the running program. */
     public static ApiRepository ofThisInstallation() {
         var program = Objects.requireNonNullElse(System.getProperty("ark.dist"), "/opt/ark");
         return new ApiRepository(Path.of(program, "maven"));
     }
 
-    /** As it is written into a pom.xml. */
+    /** The repository's URL, escaped for a pom.xml. */
     String url() {
         return directory.toUri().toString().replace("&", "&amp;");
     }

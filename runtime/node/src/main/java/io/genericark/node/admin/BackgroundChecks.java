@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class BackgroundChecks {
     static final int AT_ONCE = 4;
-    /** With the finished ones: an answer may be lost, and asked for again. */
+    /** How many checks are remembered. Finished ones are included, because an answer may be lost and requested again. */
     static final int KEPT = 16;
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundChecks.class);

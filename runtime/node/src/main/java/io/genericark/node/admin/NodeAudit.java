@@ -73,7 +73,10 @@ final class NodeAudit {
         return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "...";
     }
 
-    /** These change nothing when they are permitted, but a push or a backup is refused at them. */
+    /**
+     * Describes a denied request for the audit log. That includes some that change nothing, because a push or a backup is
+     * denied at them.
+     */
     private static String wordsOfDenied(AdminRequest request) {
         return switch (request) {
             case AdminRequest.ReviewPush review -> words(review.push());

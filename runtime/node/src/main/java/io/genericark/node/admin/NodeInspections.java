@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Has this node's kits check resources, without changing anything. Blocks as long as the kits do. */
+/** Asks this node's kits to check resources, without changing anything. Blocks as long as the kits do. */
 record NodeInspections(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, ReadinessScheduler readiness) {
     AdminReply inspect(AdminRequest.Inspect inspect) {
         var state = replicatedState.state();

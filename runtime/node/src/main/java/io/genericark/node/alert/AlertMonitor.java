@@ -78,7 +78,7 @@ public final class AlertMonitor {
     private volatile List<Diagnostic> problems = List.of();
     private volatile Message toldReboot = Message.EMPTY;
 
-    /** This node and its files. */
+    /** The identity of this node, and the files and directories that its alerts use. */
     public record Self(String cluster, NodeId node, Path alertsFile, Path secretsDir, Path directory) {}
 
     /** The process that sends. */
@@ -93,7 +93,7 @@ public final class AlertMonitor {
 
     private enum Stage {
         NEW,
-        /** It can speak for itself. */
+        /** The node can send alerts about itself, but not yet about the cluster. */
         ALONE,
         JOINED
     }
@@ -102,7 +102,7 @@ public final class AlertMonitor {
     public enum Standing {
         JOINING,
         JOINED,
-        /** It has a lease, and so a majority. */
+        /** The node has a lease, and so is part of a majority. */
         WITH_QUORUM
     }
 
@@ -136,7 +136,7 @@ public final class AlertMonitor {
         return alert.from(self.cluster(), self.node().value());
     }
 
-    /** True when commands are of interest: somebody wants alerts. */
+    /** Whether any alert destination is configured. Without one, committed commands need not be examined. */
     public boolean isWanted() {
         return !settings.destinations().isEmpty();
     }
@@ -240,7 +240,7 @@ public final class AlertMonitor {
         return stored;
     }
 
-    /** Those that have got the same notice, or are about to. */
+    /** The destinations that have received the same notice as {@code one}, or are about to, each with the kind of alert that it gets. */
     private static Map<String, AlertKind> receivers(Stored one, List<Stored> all) {
         return all.stream()
                 .filter(each -> each.entry().notice().equals(one.entry().notice()))
@@ -258,7 +258,7 @@ public final class AlertMonitor {
         ofCluster.withdrawAll();
     }
 
-    /** Before the last restart, this node may have told a beginning without its end. */
+    /** Resumes the watch's incident if, before its last restart, this node sent the beginning of that incident but not its end. */
     private void continueFormerRun(NodeWatch watch) throws IOException {
         var stored = stored(Origin.NODE, Box.SENT, Box.FAILED, Box.WAITING);
         stored.stream()
@@ -316,7 +316,7 @@ public final class AlertMonitor {
         progress.write(news.log(), ofCluster.delivered());
     }
 
-    /** In another order each time, because only the first ones fit into a heartbeat. */
+    /** The incidents to share with the peers. They are shuffled each time, because only the first ones fit into a heartbeat. */
     private List<String> sharedIncidents(Moment moment) {
         if (moment.state().formatLevel() < INCIDENTS_SHARED_LEVEL) {
             return List.of();

@@ -47,12 +47,12 @@ final class AlertQueue {
         return new TreeMap<>(delivered);
     }
 
-    /** Another node has delivered these, or this one before it was started again. */
+    /** Merges in what each destination has already received from another node, or from this one before its restart. */
     void learn(SortedMap<String, DeliveryProgress> others) {
         others.forEach((name, theirs) -> delivered.merge(name, theirs, DeliveryProgress::and));
     }
 
-    /** True when every destination has got this notice, or need not get it. */
+    /** Whether every destination has received this notice, or does not need it. */
     boolean isDone(NoticeId notice, List<Destination> destinations) {
         return destinations.stream().allMatch(each -> {
             var known = delivered.get(each.name());
@@ -107,7 +107,7 @@ final class AlertQueue {
         }
     }
 
-    /** Another node sends from now on. */
+    /** Hands the sending over to another node: records what was delivered, and withdraws the rest once the sender process has ended. */
     void leaveToOthers(Sender sender) throws IOException {
         note(Box.SENT);
         note(Box.FAILED);

@@ -54,7 +54,7 @@ record Audience(List<AlertKind> kinds, Severity severity, Map<String, AlertKind>
                 excluded);
     }
 
-    /** A beginning is due now for those of these destinations that want it. */
+    /** A copy that also counts as notified each of these destinations that wants the incident's beginning. */
     Audience telling(List<Destination> destinations) {
         var all = new TreeMap<>(told);
         destinations.forEach(each -> kindFor(each).ifPresent(kind -> all.put(each.name(), kind)));

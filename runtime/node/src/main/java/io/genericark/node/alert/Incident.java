@@ -50,9 +50,9 @@ record Incident(
 
     /** How sure this node is that the others know the incident by the same id, the least first.  */
     enum Certainty {
-        /** It began while this node missed commands. */
+        /** The incident began while this node missed commands, so its id is a guess. */
         GUESSED,
-        /** It was open before and after commands that this node missed, but may have ended and begun again. */
+        /** The incident was open before and after commands that this node missed, but may have ended and begun again in between. */
         CARRIED,
         DERIVED,
         /** The node that sends uses this id. */
@@ -74,7 +74,10 @@ record Incident(
         return beginning.alert().id();
     }
 
-    /** It has lasted until now. The times of the log count too, because a node that catches up sees beginning and end at once. */
+    /**
+     * A copy that is still open at this point, and counts as reported once its delay has passed. The times in the log count
+     * too, because a node that catches up sees beginning and end at once.
+     */
     Incident lastedUntil(LogPoint point) {
         var isDue = beginning.dueMillis() <= point.now() || point.mayBeAfter(subject.noticedMillis(), delayMillis);
         return new Incident(subject, certainty, followedSince, delayMillis, reported || isDue, beginning, null);
@@ -89,7 +92,7 @@ record Incident(
         return new Incident(subject, certainty, followedSince, delayMillis, true, told, null);
     }
 
-    /** With what is true by now. If that concerns more destinations than have been told, it begins again. */
+    /** A copy with the current text. If that concerns destinations that have not been notified, the incident begins again. */
     Incident updated(Notice present) {
         if (reported && !beginning.audience().covers(present.audience())) {
             return begunAgain(present, delayMillis);
@@ -98,7 +101,7 @@ record Incident(
         return with(reported ? text : text.with(present.audience()), end);
     }
 
-    /** Only a person can help, so it begins at once; but only the first time. */
+    /** A copy for an incident that now needs an operator. The first escalation begins it again without delay; later ones only update it. */
     Incident escalated(Notice present) {
         return delayMillis == 0 ? updated(present) : begunAgain(present, 0);
     }
@@ -115,7 +118,7 @@ record Incident(
         return with(beginning, notice);
     }
 
-    /** After commands that this node has missed, up to this log index. */
+    /** A copy that is carried over commands that this node has missed, up to this log index, and is therefore less certain. */
     Incident carriedTo(long index) {
         var less = certainty == Certainty.GUESSED ? certainty : Certainty.CARRIED;
         return new Incident(subject, less, index, delayMillis, reported, beginning, end);
@@ -125,21 +128,21 @@ record Incident(
         return new Incident(subject, Certainty.CONFIRMED, followedSince, delayMillis, reported, beginning, end);
     }
 
-    /** After a restart, when the times of the former boot clock mean nothing. */
+    /** A copy whose due times start from {@code now}, because those of the boot clock before a restart mean nothing. */
     Incident restarted(long now) {
         return with(
                 beginning.due(reported ? Notice.AT_ONCE : now + delayMillis),
                 end == null ? null : end.due(now + Incidents.WARNING_MILLIS));
     }
 
-    /** In another log, where its beginning lies before every command. */
+    /** A copy for another consensus log, in which the incident's beginning lies before every command. */
     Incident inNewLog() {
         var earliest = new Notice(
                 new NoticeId(0, beginning.id().code()), beginning.alert(), beginning.audience(), null, Notice.AT_ONCE);
         return new Incident(subject, certainty, 0, delayMillis, reported, earliest, null);
     }
 
-    /** With what a peer knows better. The peer must have seen it open at a log index at which this node did. */
+    /** A copy that adopts what a peer knows better. The peer must have seen the incident open at a log index at which this node did. */
     Incident learning(SharedIncident.Open peer) {
         if (end != null || peer.index() < followedSince) {
             return this;

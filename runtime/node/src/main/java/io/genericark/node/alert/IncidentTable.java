@@ -54,7 +54,7 @@ final class IncidentTable {
         open.replaceAll((name, incident) -> change.apply(incident));
     }
 
-    /** For one that was never reported, or whose end is added. */
+    /** Forgets an open incident without a notice. The caller adds the end notice if the incident was reported. */
     void remove(Incident incident) {
         open.remove(name(incident.subject().topic(), incident.subject().key()));
     }
@@ -147,7 +147,10 @@ final class IncidentTable {
                 .forEach(finished::remove);
     }
 
-    /** In the order of the log. A beginning with a guessed id is not due before a peer has corrected it, or this node has confirmed it. */
+    /**
+     * All notices, in log order. A beginning with a guessed id is not due before a peer has corrected it, or this node has
+     * confirmed it.
+     */
     Collection<Notice> notices() {
         var all = new TreeMap<>(finished);
         for (var incident : open.values()) {

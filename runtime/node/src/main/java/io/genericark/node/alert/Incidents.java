@@ -47,7 +47,7 @@ final class Incidents {
     private OpenOperations operations = OpenOperations.NONE;
     private long resumedIndex;
 
-    /** After a restart, the operations are behind this until they have caught up. */
+    /** The log index up to which the incidents are known. After a restart, the operations lag behind it until they have caught up. */
     private long index;
 
     private @Nullable LogPoint last;
@@ -71,7 +71,7 @@ final class Incidents {
         return new Saved(index, table.open(), table.finished());
     }
 
-    /** Before anything else. */
+    /** Loads the saved incidents. Must be called before any other method. */
     void restore(Saved saved, long now) {
         index = saved.index();
         saved.open().forEach(incident -> table.put(incident.restarted(now)));
@@ -129,7 +129,7 @@ final class Incidents {
         table.replaceAll(incident -> incident.telling(destinations, now));
     }
 
-    /** This node sends, and its peers have had time to correct it. */
+    /** Confirms all guessed incidents. Called when this node is the sender, and its peers have had time to correct it. */
     void confirm() {
         table.replaceAll(Incident::confirmed);
     }
@@ -150,7 +150,7 @@ final class Incidents {
         return shared;
     }
 
-    /** From the news of all peers. */
+    /** Corrects this node's incidents with those that each of its peers has shared. */
     void learn(List<List<SharedIncident>> ofPeers) {
         missedByPeers.clear();
         ofPeers.forEach(this::learnFrom);
@@ -202,7 +202,10 @@ final class Incidents {
         }
     }
 
-    /** After missed commands, a node may take an outage for routine work, or one kind of incident for the other. */
+    /**
+     * Every incident that the current operations and problems could be. After missed commands, a node may mistake an outage
+     * for routine work, or one kind of incident for the other.
+     */
     private Stream<Incident> candidates(LogPoint point) {
         var services = new ServiceIncidents(table, point);
         var problems = new ProblemIncidents(table, point);
@@ -244,7 +247,7 @@ final class Incidents {
         table.forget(delivered);
     }
 
-    /** True while a service fails over that is not late yet: it needs the machine more than any message does. */
+    /** Whether a service is failing over and its alert is not due yet. The failover then needs the machine more than any alert does. */
     boolean isFailingOver(long now) {
         return table.open(Incident.Topic.SERVICE).stream()
                 .anyMatch(each -> each.beginning().dueMillis() > now);

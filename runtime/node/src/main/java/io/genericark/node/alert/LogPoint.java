@@ -23,7 +23,7 @@ record LogPoint(ClusterState state, long atMillis, long now, long resumedIndex) 
         return atMillis - sinceMillis >= millis - TOLERANCE_MILLIS;
     }
 
-    /** Of an id that is made from this log index. */
+    /** How certain an incident id is that is made from this log index: it is a guess if this node has missed that command. */
     Incident.Certainty certainty(long index) {
         return index <= resumedIndex ? Incident.Certainty.GUESSED : Incident.Certainty.DERIVED;
     }

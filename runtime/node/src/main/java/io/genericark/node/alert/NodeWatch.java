@@ -54,13 +54,13 @@ final class NodeWatch {
 
     /** What this node has observed. */
     sealed interface Observation {
-        /** It is so. */
+        /** The watched condition holds. */
         record Present(Message why) implements Observation {}
 
-        /** It is not so, or no longer matters. */
+        /** The watched condition does not hold, or no longer matters. */
         record Absent(Alert.Outcome outcome) implements Observation {}
 
-        /** That ends nothing that was told. */
+        /** It is unknown whether the condition holds. An incident that was reported stays open. */
         record Unknown() implements Observation {}
     }
 

@@ -39,7 +39,7 @@ final class ServiceAlerts {
 
     private ServiceAlerts() {}
 
-    /** False while the operation goes as an operator expects. */
+    /** Whether an operation is an outage, rather than work that goes as an operator expects. */
     static boolean isOutage(Operation operation, ClusterState state) {
         var unasked =
                 operation.kind() == OperationKind.RESTORE && operation.by().isEmpty();
@@ -90,7 +90,7 @@ final class ServiceAlerts {
                 : List.of(kind(operation));
     }
 
-    /** True when only a person can help, or soon will have to: nothing is gained by waiting. */
+    /** Whether only an operator can end the outage, or soon will have to, so that nothing is gained by delaying the alert. */
     static boolean isHopeless(Operation operation, ClusterState state) {
         return blocked(operation, state).isPresent()
                 || (isNowhere(operation)
@@ -102,9 +102,9 @@ final class ServiceAlerts {
     }
 
     /**
-     * Of an operation that is done.
+     * The alert for a completed operation.
      *
-     * @param severity of the beginning, if it was worth an alert; otherwise of what has happened
+     * @param severity that of the beginning, if the beginning was worth an alert; otherwise that of the event itself
      */
     static Alert ended(Operation operation, ClusterState state, Severity severity) {
         var name = operation.subject();

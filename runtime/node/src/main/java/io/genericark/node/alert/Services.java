@@ -19,7 +19,7 @@ final class Services {
         return resource != null && resource.wanted();
     }
 
-    /** It is in service, with everything of its hierarchy that should be. */
+    /** Whether the named resource is in service, together with everything in its hierarchy that should be. */
     static boolean runs(ClusterState state, String name) {
         if (!isWanted(state, name)) {
             return false;

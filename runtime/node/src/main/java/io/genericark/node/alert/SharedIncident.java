@@ -24,10 +24,10 @@ sealed interface SharedIncident {
     String word(List<Destination> destinations);
 
     /**
-     * It lasts.
+     * An incident that is still open.
      *
      * @param index a log index at which it is open
-     * @param code of its {@link Incident.Subject}
+     * @param code the code of its {@link Incident.Subject}
      */
     record Open(
             long index, int code, Certainty certainty, String id, NoticeId beginning, int sequence, Audience audience)
@@ -58,7 +58,7 @@ sealed interface SharedIncident {
         }
     }
 
-    /** It is over, but a destination or a peer does not know yet. The text does not travel. */
+    /** An incident that has ended, although a destination or a peer does not know that yet. The alert's text is not shared. */
     record Ended(Notice end, NoticeId beginning) implements SharedIncident {
         @Override
         public String word(List<Destination> destinations) {

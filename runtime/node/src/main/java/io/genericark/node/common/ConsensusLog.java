@@ -59,7 +59,7 @@ public final class ConsensusLog implements Ports.Log, AutoCloseable {
         this.formatLevel = formatLevel;
     }
 
-    /** From now on there is a log; closed together with this. */
+    /** Sets the consensus log once this node has one. It is closed when this object is closed. */
     public synchronized void begin(RatisConsensus begun) throws IOException {
         begun.answerWith(question -> answers.apply(question));
         consensus = begun;
@@ -68,12 +68,12 @@ public final class ConsensusLog implements Ports.Log, AutoCloseable {
         }
     }
 
-    /** Empty until this node has a log. */
+    /** The consensus log; empty until this node has one. */
     public Optional<RatisConsensus> consensus() {
         return Optional.ofNullable(consensus);
     }
 
-    /** From now on, this answers what other nodes {@link #ask} this one. */
+    /** Sets the function that answers when other nodes {@link #ask} this one. */
     public void answerWith(UnaryOperator<byte[]> next) {
         answers = next;
     }

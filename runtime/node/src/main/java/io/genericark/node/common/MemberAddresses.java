@@ -53,7 +53,7 @@ public final class MemberAddresses {
         return HostPort.of(address).toString();
     }
 
-    /** For comparisons: an IPv6 address has many spellings. */
+    /** The address in a canonical form for comparisons, because an IPv6 address has many spellings. */
     public static NodeAddress normalized(NodeAddress address) {
         return new NodeAddress(
                 normalized(address.consensus()),

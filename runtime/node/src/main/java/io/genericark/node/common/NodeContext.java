@@ -83,7 +83,7 @@ public final class NodeContext implements AutoCloseable {
         return storeCut;
     }
 
-    /** Has a part closed with the node, before the parts that were opened earlier. */
+    /** Registers a part to be closed with the node, before the parts that were opened earlier. */
     public <T extends AutoCloseable> T open(T part) {
         opened.push(part);
         return part;

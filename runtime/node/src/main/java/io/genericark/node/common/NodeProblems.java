@@ -47,7 +47,7 @@ public final class NodeProblems {
         asked.add(part);
     }
 
-    /** The same for problems that every node finds by itself, because the log may not carry them. */
+    /** Registers a source of problems that every node finds by itself, because the log may not carry them. */
     public void askUnreplicated(Supplier<List<Diagnostic>> part) {
         unreplicated.add(part);
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class TimingInForce {
     private static final String UNCONFIRMED =
             "the timing was changed, and a majority has not confirmed it yet: until then promises cover the previous one, too";
-    /** Any valid value: the election timeouts are settings of each node. */
+    /** A placeholder for the election timeout. Any valid value will do, because that timeout is a setting of each node. */
     private static final long ELECTION_MILLIS = 300;
 
     private TimingInForce() {}

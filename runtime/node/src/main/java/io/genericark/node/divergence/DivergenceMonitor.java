@@ -28,7 +28,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class DivergenceMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceMonitor.class);
-    /** After so long, an earlier incarnation is heard again: the later one may have been a clone. */
+    /**
+     * After a peer's later incarnation has been silent for this long, an earlier one is accepted again: the later one may
+     * have been a clone.
+     */
     private static final long SILENT_NANOS = 3_000_000_000L;
 
     private record Peer(HistorySummary summary, Relation relation, long heardNanos) {}
@@ -45,7 +48,7 @@ public final class DivergenceMonitor {
         this.post = post;
     }
 
-    /** From now on, this says whether the node holds a lease. */
+    /** Sets the function that says whether the node holds a lease. */
     public void watch(BooleanSupplier holdsLease) {
         acts = holdsLease;
     }

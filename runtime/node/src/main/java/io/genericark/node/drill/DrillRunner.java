@@ -40,7 +40,7 @@ public final class DrillRunner implements AutoCloseable {
     private static final long BUSY_MILLIS = 20;
     private static final long SCHEDULE_MILLIS = 1_000;
 
-    /** As after SIGKILL. */
+    /** The exit code of a process that SIGKILL has ended. */
     private static final int KILLED = 137;
 
     /** Set to 1 by a supervisor other than systemd that restarts the node process. */

@@ -197,7 +197,7 @@ final class GuardedExecutor implements NodeExecutor {
         }
     }
 
-    /** From now on, the guard releases the services again when the node process ends. */
+    /** Stops leaving the services running: the guard again releases them when the node process ends. */
     private void resumeProtection() {
         if (leftRunning != null) {
             leftRunning = null;

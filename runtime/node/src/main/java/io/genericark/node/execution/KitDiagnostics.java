@@ -26,7 +26,10 @@ public final class KitDiagnostics {
         return part.text().length() <= LONGEST_TEXT ? part : Message.unstructured(cut(part.text()));
     }
 
-    /** The kit-host sends text, in which its own sentences and those of a kit cannot be told apart. */
+    /**
+     * Converts a kit's finding. It stays unstructured, because in the kit-host's text its own sentences and a kit's cannot
+     * be told apart.
+     */
     public static Diagnostic of(Severity severity, Preflight.Finding finding) {
         return Diagnostic.unstructured(severity, finding.what(), finding.why(), finding.next());
     }

@@ -370,7 +370,7 @@ public final class KitHosts implements FencingAttempts.Host {
         broadcast(client -> client.whenOrphaned(command));
     }
 
-    /** Has the kit-hosts load and warm up the kits of all resources that may come to this node. */
+    /** Tells the kit-hosts to load and warm up the kits of all resources that may move to this node. */
     synchronized void prepare(SortedSet<String> kits) {
         if (!usedKits.equals(kits)) {
             usedKits = kits;
@@ -489,13 +489,13 @@ public final class KitHosts implements FencingAttempts.Host {
                 : RequestSender.refuse(state, answer);
     }
 
-    /** Has a kit inspect a resource, without an epoch and outside of the core. */
+    /** Asks a kit to inspect a resource, without an epoch and outside of the core. */
     public synchronized CompletableFuture<FromHost.Finished> inspect(
             String tag, String id, String kit, KitAction action, Map<String, String> parameters, long timeoutMillis) {
         return sender.inspect(state, new Inspection(tag, id, kit, action, parameters, timeoutMillis));
     }
 
-    /** Has a kit inspect a resource with tracing on. What the kit logs goes to {@code log} instead of the node's log. */
+    /** Asks a kit to inspect a resource with tracing on. What the kit logs goes to {@code log} instead of the node's log. */
     public synchronized CompletableFuture<FromHost.Finished> trace(
             Resource resource,
             KitAction action,
@@ -507,7 +507,7 @@ public final class KitHosts implements FencingAttempts.Host {
                 state, new Inspection(tag, resource.id(), resource.kit(), action, parameters, timeoutMillis), log);
     }
 
-    /** Has the kit-host scan its kits again. A kit-host that starts later does so anyway. */
+    /** Asks the kit-host to scan its kits again. A kit-host that starts later does so anyway. */
     public synchronized void rescanKits() {
         current().ifPresent(KitHostClient::describe);
     }

@@ -21,7 +21,10 @@ final class LeftRunningFile {
         file = releaseDirectory.resolve("left-running");
     }
 
-    /** Empty when nothing was left running, or when that is not known. */
+    /**
+     * The recorded log index from which the cluster knows of the services left running; empty if there are none, or the
+     * file is unreadable.
+     */
     OptionalLong read() {
         try {
             return OptionalLong.of(Long.parseLong(Files.readString(file).strip()));

@@ -25,7 +25,7 @@ public interface NodeExecutor extends Ports.ResourceExecutor, AutoCloseable {
         kitHosts().cancel(actionId);
     }
 
-    /** From which log index on the cluster knows what an earlier process of this node left running; empty when that is nothing. */
+    /** The log index from which the cluster knows what an earlier process of this node left running; empty if it left nothing. */
     OptionalLong leftRunningFrom();
 
     /** The processes that kits have left running for this resource, including shared ones. Blocks for a moment. */

@@ -71,7 +71,7 @@ final class WitnessExecutor implements NodeExecutor {
     @Override
     public void freeze() {}
 
-    /** Nothing that runs here needs a guard. */
+    /** Always true: a witness runs nothing that needs a guard. */
     @Override
     public boolean isGuarded() {
         return true;

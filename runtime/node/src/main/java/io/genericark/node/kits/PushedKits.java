@@ -48,9 +48,9 @@ public final class PushedKits implements AutoCloseable {
     private volatile ClusterState newest = ClusterState.EMPTY;
     private volatile SortedMap<String, PushedKit> seen = new TreeMap<>();
     private volatile SortedMap<String, TakenPushes.Taken> known;
-    /** By kit: the hashes of the changed files that its next push may replace. */
+    /** For each kit, the hashes of the changed files that its next push may replace. */
     private final Map<String, Map<String, String>> mayReplace = new ConcurrentHashMap<>();
-    /** By kit: the last push of which the log says that it waits. */
+    /** For each kit, the last push that has been logged as waiting. */
     private final Map<String, Long> waiting = new HashMap<>();
 
     /**

@@ -72,7 +72,7 @@ public final class ScriptsDirectory {
         return hashes;
     }
 
-    /** The same for the files that have these paths now. What a push cannot replace is left out. */
+    /** The current hashes of the files at these paths. Files that a push cannot replace are left out. */
     SortedMap<String, String> hashesNow(Collection<String> paths) throws IOException {
         var hashes = new TreeMap<String, String>();
         for (var path : paths) {
@@ -88,13 +88,13 @@ public final class ScriptsDirectory {
         return hashes;
     }
 
-    /** True for the source of a script kit, which is not a jar. */
+    /** Whether a kit's source lies inside this directory, so that the kit is a script and not a jar. */
     public boolean contains(Path source) {
         var path = source.toAbsolutePath().normalize();
         return path.startsWith(root) && !path.equals(root);
     }
 
-    /** True for the source of a script kit that came with the program. */
+    /** Whether a kit's source is a script that came with the program. */
     public boolean isShipped(Path source) {
         return ScriptDirectories.withShipped(root)
                 .shipped()
@@ -157,7 +157,7 @@ public final class ScriptsDirectory {
         }
     }
 
-    /** With the same separator on every system. */
+    /** A relative path as text, with {@code /} as the separator on every system. */
     private static String text(Path relative) {
         return relative.toString().replace(File.separatorChar, '/');
     }

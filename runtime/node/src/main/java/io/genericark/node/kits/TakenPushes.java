@@ -52,7 +52,7 @@ final class TakenPushes {
         file = directory.file("pushed-kits", CONTENT_VERSION);
     }
 
-    /** By the kit's name; empty before the first. */
+    /** The pushes that this node has taken, by kit name; empty before the first one. */
     SortedMap<String, Taken> read() throws IOException {
         return switch (file.read()) {
             case ReadResult.Absent<byte[]>() -> new TreeMap<>();

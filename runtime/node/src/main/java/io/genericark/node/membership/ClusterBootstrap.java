@@ -81,7 +81,7 @@ public final class ClusterBootstrap implements AutoCloseable {
 
     /** The state directory names another log than {@link #own}, and the node is about to start again. */
     private boolean replaced;
-    /** For the thread that applies the log. */
+    /** The last step of a node change that was seen. Only the thread that applies the log uses it. */
     private NodeChange.@Nullable Step lastStep;
 
     /**
@@ -372,7 +372,7 @@ public final class ClusterBootstrap implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    /** At its next start, this node needs the store that votes now before it can read the log. */
+    /** Records on disk which store votes now, because at its next start this node needs that store before it can read the log. */
     private void recordStore(ClusterState state) throws IOException {
         var next = NodeStore.recorded(own, state);
         if (!next.equals(own)) {
@@ -380,7 +380,7 @@ public final class ClusterBootstrap implements AutoCloseable {
         }
     }
 
-    /** With a store, only after both founders have found it. */
+    /** Whether this node may enter the offered log. In a cluster with a store, both founders must have found the store first. */
     private boolean mayEnter(Bootstrap.Entrance entrance) {
         if (founding.isEmpty()) {
             return true;
@@ -461,7 +461,7 @@ public final class ClusterBootstrap implements AutoCloseable {
         return hellos.valid(surroundings.bootNanos().getAsLong());
     }
 
-    /** As the cluster's state says; until that is known, as the configuration says. */
+    /** The members according to the cluster's state, or according to the configuration until that state is known. */
     private SortedSet<NodeId> members() {
         var state = surroundings.replicatedState().state();
         return state.isFormed() ? MemberAddresses.members(state) : founders;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * until they are applied; the first one wins and the others are rejected. For one thread.
  */
 final class FirstCommand {
-    /** Whoever forms the cluster must know it, and the first election may take long. */
+    /** How long a submission may take. The node that forms the cluster must learn that it did, and the first election may take long. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private static final Duration FOUNDERS_FIRST = Duration.ofSeconds(15);

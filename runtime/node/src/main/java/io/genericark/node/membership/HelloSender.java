@@ -93,7 +93,7 @@ final class HelloSender {
         return new Build(FormatLevels.NEWEST, isRead ? VERSION : "");
     }
 
-    /** Without a leader this node cannot know. */
+    /** Whether a peer is known not to be a member of the cluster. False without a leader, because this node's state may be outdated. */
     private boolean isStranger(LogOwnership own, NodeId peer) {
         var state = replicatedState.state();
         return standing(own) == Standing.WITH_LEADER

@@ -34,7 +34,10 @@ record LoopAsStoreUser(
         };
     }
 
-    /** Only a read shows whether the store is unreachable. */
+    /**
+     * The node event for the answer to a write. A failure says only that the write failed: only a read shows that the store
+     * is unreachable.
+     */
     static NodeEvent eventOfWrite(String id, StoreAnswer answer) {
         return answer instanceof StoreAnswer.Unavailable(Diagnostic problem)
                 ? new NodeEvent.StoreWriteFailed(id, problem)

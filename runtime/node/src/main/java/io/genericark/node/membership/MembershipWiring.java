@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This node as a member: its identity, its place in the consensus log, and the changes of the cluster that it takes part in. */
+/** Wires up this node's membership: its identity, its place in the consensus log, and the changes of the cluster that it takes part in. */
 public final class MembershipWiring {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipWiring.class);
 

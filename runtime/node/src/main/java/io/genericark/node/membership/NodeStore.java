@@ -76,8 +76,8 @@ final class NodeStore implements Ports.Store, AutoCloseable {
     private final AtomicBoolean writing = new AtomicBoolean();
     private final AtomicBoolean working = new AtomicBoolean();
     /**
-     * By their names. In the cluster's state, the store that it was formed with has the place where one of the nodes sees it as its id; the other
-     * node may see it elsewhere.
+     * The open stores, by {@link #key}. Their ids cannot serve as keys: the id of the cluster's first store is the location
+     * at which one node sees it, and the other node may see it elsewhere.
      */
     private final Map<String, StoreSession> sessions = new HashMap<>();
 
@@ -162,7 +162,7 @@ final class NodeStore implements Ports.Store, AutoCloseable {
                 .orElse(parsed);
     }
 
-    /** Under which name the store with this id is open. */
+    /** The key of the session for the store with this id: its UUID, or a fixed key for the store that the cluster was formed with. */
     private static String key(String id) {
         try {
             return UUID.fromString(id).toString();
@@ -356,7 +356,10 @@ final class NodeStore implements Ports.Store, AutoCloseable {
         return probeOf(state).flatMap(probe -> problem(probe.write().join()));
     }
 
-    /** Why this node cannot write the store that is to vote next: a chosen one, or that of a new cluster. Blocks. */
+    /**
+     * Tries a write to the store that is to vote next (a newly chosen one, or that of a new cluster), and returns the
+     * problem if it fails. Blocks.
+     */
     Optional<Diagnostic> tryAwaited(ClusterState state) {
         var chosen = state.reconfiguration().store();
         return Optional.ofNullable(session(chosen == null ? FIRST : chosen.id()))

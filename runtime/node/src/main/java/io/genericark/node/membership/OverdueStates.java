@@ -13,7 +13,7 @@ import java.util.function.Function;
 final class OverdueStates {
     static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    /** In addition to the longest lease, which some states have to outlast. */
+    /** How long a state may last, in addition to the longest lease, before it is overdue. Some states have to outlast a lease. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Function<ClusterState, Optional<Diagnostic>> tryAwaitedStore;

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * its vote in the log, so that they keep quorum all the time. {@link #mayEnd} is for one thread.
  */
 public final class OwnRemoval {
-    /** Without quorum, nobody can take the vote. */
+    /** The longest wait for the others to do without this node's vote. Without quorum, they never can. */
     private static final long LONGEST_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final NodeId self;
@@ -36,7 +36,7 @@ public final class OwnRemoval {
         this.log = log;
     }
 
-    /** True once: when this state says that the node has to stop. */
+    /** Begins the removal if this state says that the node has to stop. Returns true only the first time. */
     boolean begins(ClusterState state, long incarnation) {
         var change = state.reconfiguration().nodes();
         var begins = !begun && change != null && change.stops(state, self, incarnation);

@@ -16,7 +16,7 @@ final class PeerHellos {
 
     private final Map<NodeId, Heard> newest = new HashMap<>();
 
-    /** True when the hello contains something new. */
+    /** Records a peer's hello unless it is outdated. Returns whether it contains something new. */
     boolean hear(Hello hello, long now) {
         var from = new NodeId(hello.from());
         var last = newest.get(from);

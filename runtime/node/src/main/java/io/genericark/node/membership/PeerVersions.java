@@ -52,7 +52,7 @@ public final class PeerVersions {
                 .reduce(FormatLevels.NEWEST, Math::min);
     }
 
-    /** In words; empty when it is not known. */
+    /** A peer's version as text; empty when it is not known. */
     public String text(NodeId peer) {
         var heard = newest.get(peer);
         if (heard == null) {

@@ -78,7 +78,7 @@ final class VoterRepair {
         }
     }
 
-    /** The same for the store. */
+    /** Makes the passive voters in the log, which are the stores, match {@code wanted}, unless another change is in progress. */
     void passStore(RatisConsensus consensus, Set<PeerId> wanted) {
         var present = consensus.voters().committedPassive();
         if (present.isPresent() && !present.get().equals(wanted) && !changing.get()) {

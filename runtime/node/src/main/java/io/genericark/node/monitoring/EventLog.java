@@ -63,7 +63,7 @@ public final class EventLog {
         mark = read();
     }
 
-    /** Before consensus starts. */
+    /** Opens the event log and attaches it to the node. Must be called before consensus starts. */
     public static void open(NodeContext node) {
         var disk = new ThreadPoolExecutor(
                 1,

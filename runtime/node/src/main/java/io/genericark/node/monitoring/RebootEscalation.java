@@ -64,7 +64,7 @@ final class RebootEscalation {
 
         record Requested(Message why) implements Stage {}
 
-        /** It could not be requested, and is not tried again while the resource is failing. */
+        /** The reboot could not be requested, and is not tried again while the resource is failing. */
         record Failed(Tag tag, String error) implements Stage {}
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * the name of the node and the mode that it had before. For one thread; blocks on the disk.
  */
 final class UnfinishedMaintenance {
-    /** As in {@code packages/systemd/functions}. */
+    /** The directory of the notes that a package upgrade leaves; {@code packages/systemd/functions} names the same one. */
     static final Path NOTES = Path.of("/var/lib/ark/upgrade");
 
     /** Longer than a script waits after a restart. */

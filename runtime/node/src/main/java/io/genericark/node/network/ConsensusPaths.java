@@ -25,7 +25,10 @@ import java.util.stream.Stream;
 final class ConsensusPaths {
     static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    /** For a path that has answered: a TLS handshake costs as much as many seconds of idling. One that has not is tried at each tick. */
+    /**
+     * How long to wait before a path that has answered is tried again: a TLS handshake costs as much as many seconds of
+     * idling. A path that has not answered is tried at each tick.
+     */
     private static final long AGAIN_AFTER_NANOS = Duration.ofMinutes(2).toNanos();
 
     /** A peer that has just started may not listen yet. */

@@ -77,7 +77,10 @@ final class HeartbeatProblems {
         return found;
     }
 
-    /** Only while the peer is heard on another path: otherwise it is suspected, which says more. Its paths do not fall silent at the same moment. */
+    /**
+     * A warning about the paths on which a peer is silent, but only while it is heard on another path: otherwise it is
+     * suspected, which says more. The thresholds differ because paths do not fall silent at the same moment.
+     */
     private static Optional<Diagnostic> deadPaths(
             NodeId peer, Collection<PathStatistics> paths, long leaseNanos, long now) {
         var dead = paths.stream()

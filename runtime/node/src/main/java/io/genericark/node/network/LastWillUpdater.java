@@ -25,7 +25,7 @@ record LastWillUpdater(
         HeartbeatPaths paths,
         NodeExecutor executor,
         Path callsFile) {
-    /** For a changed key; everything else changes the state. */
+    /** How often the last will is checked for a changed cluster key. Every other reason to update it comes with a change of the state. */
     static final Duration INTERVAL = Duration.ofSeconds(2);
 
     synchronized void update() {

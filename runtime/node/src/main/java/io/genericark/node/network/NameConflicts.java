@@ -44,7 +44,7 @@ final class NameConflicts {
 
     private final BooleanSupplier hasLog;
     private final Map<String, Conflict> byName = new TreeMap<>();
-    /** By the address of a peer on a path. */
+    /** For each configured address of a peer on a path, the last datagram that proved its sender. */
     private final Map<InetSocketAddress, Proof> proofs = new HashMap<>();
 
     /** @param hasLog whether this node has a log; empty nodes admit each other, because one of them has to answer first */

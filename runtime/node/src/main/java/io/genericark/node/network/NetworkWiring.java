@@ -183,7 +183,7 @@ public final class NetworkWiring {
         });
     }
 
-    /** Of the peers that take part, on the paths on which they are heard. */
+    /** The consensus endpoints of the active peers, on each path on which they are heard. */
     private List<ConsensusPaths.Endpoint> endpoints() {
         var state = node.state();
         var now = node.clocks().bootNanos();

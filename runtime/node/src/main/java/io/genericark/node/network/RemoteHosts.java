@@ -27,7 +27,10 @@ final class RemoteHosts {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(4);
     /** A single lost packet says nothing. */
     private static final int REPORT_AFTER = 3;
-    /** By then every node with the same problem has reported it, and all of them keep their services. */
+    /**
+     * The number of failed probes before the node acts. By then every node with the same problem has reported it, and all
+     * of them keep their services.
+     */
     private static final int ACT_AFTER = 6;
 
     private final NodeId self;
@@ -51,7 +54,7 @@ final class RemoteHosts {
         this.propose = propose;
     }
 
-    /** Zero without hosts. */
+    /** How often the hosts are checked; zero if there are none. */
     Duration interval() {
         return hosts.isEmpty() ? Duration.ZERO : INTERVAL;
     }

@@ -142,7 +142,7 @@ record ClusterChanges(
         };
     }
 
-    /** Before the first version, there may have been one of the program. */
+    /** The version to roll back to. Before the first installed version, that may be the one that came with the program. */
     private Target previous(String id, ClusterPlugin plugin) throws RefusedChangeException, IOException {
         var hasOriginal = files.list().stream().anyMatch(file -> file.id().equals(id) && files.isInProgram(file));
         if (!plugin.previous().exists() && !(plugin.jar().exists() && hasOriginal)) {

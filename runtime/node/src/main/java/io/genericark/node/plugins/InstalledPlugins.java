@@ -59,7 +59,7 @@ final class InstalledPlugins {
         return files.list().stream().filter(file -> file.id().equals(id)).toList();
     }
 
-    /** The same, unless it came with the program. */
+    /** The plugin file with this id, unless it came with the program. */
     Optional<PluginFile> added(String id) throws IOException {
         return find(id).filter(file -> !files.cameWithProgram(file));
     }
@@ -114,7 +114,7 @@ final class InstalledPlugins {
         renewal = hosts.renew();
     }
 
-    /** Of the last {@link #renew}. */
+    /** The future of the last {@link #renew}. */
     CompletableFuture<?> renewal() {
         return renewal;
     }

@@ -96,7 +96,7 @@ final class JarStore {
         Files.setLastModifiedTime(jar.resolveSibling(""), FileTime.from(Instant.now()));
     }
 
-    /** Empty when the jar is not here; no bytes at its end. */
+    /** Reads the part of a jar that begins at this offset. Empty if the jar is not here; an empty array at the jar's end. */
     Optional<byte[]> part(PluginJar jar, long offset) throws IOException {
         if (!Files.isRegularFile(path(jar))) {
             return Optional.empty();

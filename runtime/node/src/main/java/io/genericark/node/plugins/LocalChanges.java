@@ -154,7 +154,7 @@ record LocalChanges(
         return done + "; " + installed.renewAndWait() + warnings(approval.warnings());
     }
 
-    /** As further lines of a result. */
+    /** Formats warnings as lines to append to a result. */
     static String warnings(List<String> warnings) {
         return warnings.stream().map(each -> "\nwarning: " + each).collect(Collectors.joining());
     }

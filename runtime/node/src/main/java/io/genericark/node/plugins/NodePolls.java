@@ -31,7 +31,7 @@ record NodePolls(PluginPorts.Cluster cluster, Function<PluginStep, AdminReply> p
         return poll(nodes, question, longest, _ -> false);
     }
 
-    /** The same, but the first failure ends the wait. */
+    /** Polls the nodes until all are done, one has failed, or the time is up. */
     SortedMap<NodeId, PluginProgress> untilOneFailed(
             List<NodeId> nodes, Function<NodeId, PluginStep> question, Duration longest) throws InterruptedException {
         return poll(nodes, question, longest, answers -> has(answers, Stage.FAILED));

@@ -25,7 +25,7 @@ final class PluginChecks {
      * @param isForced a resource that is out of service need not fit, and a new jar may have errors in its code
      */
     record Demands(List<KitUse> uses, boolean isForced) {
-        /** For a jar that the cluster has agreed on. */
+        /** No demands, which applies to a jar that the cluster has already agreed on. */
         static final Demands NONE = new Demands(List.of(), false);
     }
 
@@ -83,7 +83,10 @@ final class PluginChecks {
         return findings.stream().map(FindingText::of).toList();
     }
 
-    /** If the file has replaced one of the program, that takes over, so resources may use its kits meanwhile. */
+    /**
+     * Checks that a plugin may be uninstalled. If it has replaced a jar of the program, that jar takes over, so resources
+     * may use its kits meanwhile.
+     */
     Approval toUninstall(PluginFile file, Demands demands)
             throws RefusedChangeException, IOException, InterruptedException {
         if (files.cameWithProgram(file)) {
@@ -144,7 +147,7 @@ final class PluginChecks {
         }
     }
 
-    /** Without its kit a resource could be neither checked nor removed. */
+    /** Refuses the change if one of these kits is in use: without its kit, a resource could be neither checked nor removed. */
     private static void requireUnused(List<String> kits, Demands demands, String fate) throws RefusedChangeException {
         for (var kit : kits) {
             var uses =

@@ -47,7 +47,10 @@ final class PluginHistory {
         return content.followed().getOrDefault(id, 0L) == number;
     }
 
-    /** From now on the cluster's previous version counts. */
+    /**
+     * Records that this node has followed a cluster-wide change of a plugin. A rollback then uses the cluster's previous
+     * version, not this node's.
+     */
     synchronized void followed(String id, long number) throws IOException {
         if (!hasFollowed(id, number)) {
             replace(new Content(

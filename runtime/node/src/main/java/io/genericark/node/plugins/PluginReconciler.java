@@ -164,7 +164,10 @@ final class PluginReconciler {
         }
     }
 
-    /** Once for each change: afterwards the node may have its own jar of that id again. */
+    /**
+     * Uninstalls a plugin that the cluster has uninstalled. Runs once for each change: afterwards the node may have its own
+     * jar of that id again.
+     */
     private void uninstall(String id, ClusterState state) throws IOException, InterruptedException {
         installed.lock().lockInterruptibly();
         try {

@@ -69,7 +69,7 @@ public final class PluginService implements AutoCloseable {
         listing = new PluginListing(cluster, hosts, files, installed, history, reconciler);
     }
 
-    /** From now on, this takes requests to the node that they name, which may be this one. */
+    /** Sets the function that delivers a request to the node that it names, which may be this one. */
     public void askPeersWith(Function<AdminRequest.ToNode, AdminReply> next) {
         peers = next;
     }

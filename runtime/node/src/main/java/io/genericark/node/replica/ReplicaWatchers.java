@@ -83,7 +83,10 @@ final class ReplicaWatchers {
                         kit.descriptor().name().equals(name) && kit.abilities().contains(Ability.WATCH_REPLICA));
     }
 
-    /** With an epoch that is below that of any later placement here, so that the call cannot close the gate of a restore. */
+    /**
+     * Asks the kit to watch a replica. The call's epoch is below that of any later placement here, so it cannot close the
+     * gate of a restore.
+     */
     private CompletableFuture<FromHost.Finished> call(ClusterState state, Resource resource) {
         var answer = new CompletableFuture<FromHost.Finished>();
         var _ = kitHosts.replicate(

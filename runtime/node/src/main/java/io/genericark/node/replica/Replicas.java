@@ -176,7 +176,7 @@ public final class Replicas implements AutoCloseable {
         return problems;
     }
 
-    /** A warning, such as that of a killed server, must become an event even if the next action has none. */
+    /** Publishes a warning immediately. One such as that of a killed server must become an event even if the next action has no warning. */
     private void reportAtOnce(Diagnostic warning) {
         var others = problems().stream().filter(each -> !each.isAbout(warning));
         node.problems()

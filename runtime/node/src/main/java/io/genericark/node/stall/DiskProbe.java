@@ -33,7 +33,10 @@ final class DiskProbe {
         this.bootNanos = bootNanos;
     }
 
-    /** In place, so that it needs no free space. Not with a channel: a thread that interrupts one waits until its write has ended. */
+    /**
+     * Writes and syncs the probe file, and records the latency. It writes in place, so it needs no free space. It uses no
+     * channel, because a thread that interrupts a channel waits until its write has ended.
+     */
     void write() {
         var now = bootNanos.getAsLong();
         waitingSince = OptionalLong.of(now);
@@ -56,7 +59,7 @@ final class DiskProbe {
         }
     }
 
-    /** For how long the present write has been waiting; 0 between two writes. */
+    /** How long the current write has been waiting; 0 between two writes. */
     long stuckNanos(long now) {
         return Math.max(0, now - waitingSince.orElse(now));
     }

@@ -21,7 +21,7 @@ final class StallDetector {
     private long applied = -1;
     private OptionalLong stuckSince = OptionalLong.empty();
 
-    /** False for a report that is not newer than the last one of its node. */
+    /** Records a node's progress report. Returns false, and ignores it, if it is not newer than the last one from that node. */
     synchronized boolean hear(Progress progress, long now) {
         var last = newest.get(progress.from());
         if (last != null && !isNewer(progress, last.progress())) {
@@ -58,7 +58,7 @@ final class StallDetector {
                 progress.hasLeader() ? LogHealth.WORKING : LogHealth.NO_LEADER);
     }
 
-    /** One for each stalled node. */
+    /** One problem for each stalled node. */
     synchronized List<Diagnostic> problems(long now) {
         return valid(now)
                 .filter(progress -> health(progress).isStalled())
@@ -81,7 +81,7 @@ final class StallDetector {
                 .map(Heard::progress);
     }
 
-    /** Its text seldom changes, because each change is a command in the log. */
+    /** Describes a stalled node. The text seldom changes, because each change is a command in the log. */
     private static Diagnostic problem(Progress progress) {
         var node = progress.from();
         var limit = TimeUnit.NANOSECONDS.toSeconds(LogHealth.LONG_AFTER_NANOS);

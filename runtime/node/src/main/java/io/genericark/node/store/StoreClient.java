@@ -39,7 +39,7 @@ final class StoreClient {
     private final List<Write> sent = new ArrayList<>();
 
     private @Nullable KnownVersion known;
-    /** As it was before the last read was sent: what the other node sees later, that read need not show. */
+    /** How many writes the other node had seen before the last read was sent. That read need not show what the other node saw later. */
     private long writesSeenByPeer;
 
     /**
@@ -86,7 +86,7 @@ final class StoreClient {
         return known == null ? read() : known;
     }
 
-    /** The same, but also reads when the other node has seen a newer one. */
+    /** The known version of the object. Reads the store first if none is known, or the other node has seen a newer one. */
     KnownVersion newestKnown() throws StoreException {
         return known == null || known.record().writes() < user.writesSeenByPeer() ? read() : known;
     }

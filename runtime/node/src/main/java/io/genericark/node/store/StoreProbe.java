@@ -36,7 +36,10 @@ public final class StoreProbe {
         dueAt = retryAt;
     }
 
-    /** To be called about every second. Returns the newest request. */
+    /**
+     * Starts a write if one is due, or a read if the peer has seen newer writes. Call it about every second. Returns the
+     * newest request.
+     */
     public synchronized CompletableFuture<StoreAnswer> tick() {
         var byPeer = user.writesSeenByPeer();
         if (!last.isDone()) {

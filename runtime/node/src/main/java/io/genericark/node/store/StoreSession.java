@@ -83,7 +83,7 @@ public final class StoreSession implements AutoCloseable {
         this.voter = new StoreVoter(this, settings, bootNanos);
     }
 
-    /** Its part in the log, for this node's consensus settings. */
+    /** The store as a passive voter, for this node's consensus settings. */
     public PassiveVoter voter() {
         return voter;
     }
@@ -161,8 +161,8 @@ public final class StoreSession implements AutoCloseable {
     }
 
     /**
-     * Has the object sealed with the signing key as soon as the cluster keys change, and retries until it is. To be called about every
-     * second, by one thread. Does not block.
+     * Seals the store's object with the signing key when the cluster keys change, and retries until that succeeds. Call it
+     * about every second, from one thread. Does not block.
      */
     public void followKeys() {
         var inForce = keys.inForce();
@@ -280,13 +280,13 @@ public final class StoreSession implements AutoCloseable {
         return now != null && isOwn(now.record().vote());
     }
 
-    /** A vote under this node's name may be that of an earlier process, or of a clone. */
+    /** Whether this very process holds the vote. A vote under this node's name may be that of an earlier process, or of a clone. */
     boolean isOwn(StoreVote vote) {
         var own = incarnation;
         return own != null && vote.isOf(settings.self(), own);
     }
 
-    /** While nobody has the vote, either node may write what the object lacks. */
+    /** Whether this node may write what the store's object lacks: it holds the vote, or no node does. */
     boolean mayCatchUp(StoreVote vote) {
         return vote.of() == null || isOwn(vote);
     }

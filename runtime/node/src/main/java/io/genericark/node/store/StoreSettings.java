@@ -17,7 +17,7 @@ import java.util.UUID;
 public record StoreSettings(
         UUID store, NodeId self, Duration lease, Duration patience, Duration pause, Duration catchUpEvery) {
 
-    /** With the times that fit a store in S3. */
+    /** Settings with the timeouts and intervals that suit a store in S3. */
     public static StoreSettings of(UUID store, NodeId self) {
         return new StoreSettings(
                 store,

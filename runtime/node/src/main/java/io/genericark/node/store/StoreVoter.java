@@ -18,7 +18,7 @@ final class StoreVoter implements PassiveVoter {
     private static final Duration NAP = Duration.ofSeconds(1);
     /** Long enough for a snapshot and the entries after it, each with a slow write. */
     private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(10);
-    /** After a failure, a hundredth of the usual interval. */
+    /** After a failure, the next catch-up comes after the usual interval divided by this number. */
     private static final int SOONER = 100;
 
     private final StoreSession session;

@@ -20,17 +20,17 @@ import java.util.Optional;
 public record AwsEnvironment(
         Map<String, String> variables, Path home, InstantSource clock, Http http, Optional<Path> keysFile) {
 
-    /** Without the secrets of a node. */
+    /** Creates an environment that has no access to a node's secrets. */
     public AwsEnvironment(Map<String, String> variables, Path home, InstantSource clock, Http http) {
         this(variables, home, clock, http, Optional.empty());
     }
 
-    /** For the store of a node whose secrets are in this directory. */
+    /** A copy that also looks for access keys in this secrets directory of a node. */
     public AwsEnvironment withSecrets(Path directory) {
         return new AwsEnvironment(variables, home, clock, http, Optional.of(directory.resolve(KeysFile.NAME)));
     }
 
-    /** That of this process. Not for tests: without other settings it leads to the real metadata service and to AWS. */
+    /** The environment of this process. Not for tests: without other settings it leads to the real metadata service and to AWS. */
     public static AwsEnvironment ofThisProcess() {
         Map<String, String> variables = System.getenv();
         Path home = Path.of(Optional.ofNullable(variables.get("HOME"))

@@ -22,7 +22,7 @@ final class ContainerCredentials {
 
     private ContainerCredentials() {}
 
-    /** Empty if this is no container with a role. */
+    /** Fetches the credentials of the container's role; empty if this is not a container with a role. */
     static Optional<Credentials> find(AwsEnvironment environment) throws AwsAccessException, InterruptedException {
         Optional<String> path = environment.variable("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI");
         Optional<URI> url = path.isPresent()

@@ -25,7 +25,7 @@ final class CredentialSearch {
     private final Optional<String> profile;
     private final CredentialProcess process;
 
-    /** With a profile, only that one is used. */
+    /** @param profile if present, the only source of credentials that is used */
     CredentialSearch(AwsEnvironment environment, Optional<String> profile) {
         this.environment = environment;
         this.profile = profile;
@@ -131,7 +131,7 @@ final class CredentialSearch {
                                         "write aws_access_key_id and aws_secret_access_key into it, or use the role of the instance")));
     }
 
-    /** Empty if the settings name no keys and no program, or want more than the program's keys. */
+    /** The credentials that a profile's settings give. Empty if they name no keys and no program, or need more than the program's keys. */
     private Optional<Credentials> of(Function<String, Optional<String>> setting, String origin, Duration patience)
             throws AwsAccessException, InterruptedException {
         Optional<String> key = setting.apply(KEY);

@@ -20,7 +20,7 @@ public record Credentials(
         return (accessKeyId + sessionToken.orElse("")).chars().allMatch(each -> each >= ' ' && each <= '~');
     }
 
-    /** Without the secrets. */
+    /** Names the key and its origin, but no secrets. */
     @Override
     public String toString() {
         return accessKeyId + " from " + origin;

@@ -43,7 +43,10 @@ final class CredentialsJson {
         }
     }
 
-    /** Empty if it is not version 1 of the output of {@code credential_process}. Keys without an expiration last for ever. */
+    /**
+     * Parses the output of {@code credential_process}; empty if it is not version 1 of that format. Keys without an
+     * expiration never expire.
+     */
     static Optional<Credentials> ofProcess(String json, String origin) {
         try {
             JsonNode root = JSON.readTree(json);

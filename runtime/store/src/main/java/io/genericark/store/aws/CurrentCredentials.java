@@ -33,7 +33,7 @@ public final class CurrentCredentials {
 
     private record Found(Credentials credentials, Instant renewal) {}
 
-    /** Those of a profile, or the first that the AWS SDKs would find. */
+    /** @param profile the profile whose credentials are used; if empty, the first credentials that the AWS SDKs would find */
     public CurrentCredentials(AwsEnvironment environment, Optional<String> profile) {
         this(environment, profile, Thread::startVirtualThread);
     }
@@ -71,7 +71,7 @@ public final class CurrentCredentials {
         return credentials;
     }
 
-    /** Unless a request has found newer ones meanwhile. */
+    /** Replaces the cached credentials, unless a request has found newer ones meanwhile. */
     private synchronized void replace(Found old, Found next) {
         if (old.equals(found)) {
             found = next;

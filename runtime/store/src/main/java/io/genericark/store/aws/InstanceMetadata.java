@@ -71,7 +71,7 @@ public final class InstanceMetadata {
         return send("GET", "/latest/meta-data/" + path, Map.of("x-aws-ec2-metadata-token", token));
     }
 
-    /** Empty if there is no such value. */
+    /** Sends a request to the metadata service and returns the answer; empty if there is no such value. */
     private Optional<String> send(String method, String path, Map<String, String> headers)
             throws AwsAccessException, InterruptedException {
         URI url = URI.create(endpoint() + path);

@@ -19,7 +19,7 @@ final class KeysFile {
 
     private KeysFile() {}
 
-    /** Its settings, by their names in lower case; empty if there is no such file. */
+    /** Reads the file's settings, by their names in lower case; empty if there is no such file. */
     static Optional<Map<String, String>> read(Path file) throws AwsAccessException {
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             return Optional.empty();

@@ -22,7 +22,7 @@ public record Partition(String name, String domain) {
             new Regions("eu-isoe-", new Partition("aws-iso-e", "cloud.adc-e.uk")),
             new Regions("us-isof-", new Partition("aws-iso-f", "csp.hci.ic.gov")));
 
-    /** The one to which a region belongs. */
+    /** The partition to which a region belongs. */
     public static Partition of(String region) {
         return OTHERS.stream()
                 .filter(regions -> region.startsWith(regions.prefix()))

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DirectoryObject implements SharedObject {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryObject.class);
-    /** In writes. Each clean-up lists the directory twice, which is slow on a file server. */
+    /** The number of writes between two clean-ups. Each clean-up lists the directory twice, which is slow on a file server. */
     private static final int CLEAN_UP_EVERY = 30;
 
     private final Path directory;
@@ -50,7 +50,7 @@ public final class DirectoryObject implements SharedObject {
             Thread.ofPlatform().daemon().name("ark-shared-directory").factory(),
             new ThreadPoolExecutor.DiscardPolicy()); // what comes after close() is not answered
 
-    /** For the worker. */
+    /** The number of the write with which the next clean-up is due. Only the worker thread uses it. */
     private long nextCleanUp;
 
     /**

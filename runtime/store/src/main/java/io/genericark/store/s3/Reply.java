@@ -8,15 +8,15 @@ sealed interface Reply {
     /** Done; or not modified, if a read asked for something newer. */
     record Done(Http.Answer answer) implements Reply {}
 
-    /** Not done: the condition does not hold. */
+    /** The request was not carried out, because its condition does not hold. */
     record OtherVersion() implements Reply {}
 
-    /** Not done: there is no such object. */
+    /** The request was not carried out, because there is no such object. */
     record Missing() implements Reply {}
 
-    /** Not done, and not before somebody has solved the problem. */
+    /** The request was refused, and will be until an operator has solved the problem. */
     record Refused(Diagnostic problem) implements Reply {}
 
-    /** Not known, or not yet decided: the same request may be sent again. */
+    /** The result is unknown, or not yet decided: the same request may be sent again. */
     record Open(Diagnostic problem) implements Reply {}
 }

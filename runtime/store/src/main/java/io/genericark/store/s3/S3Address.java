@@ -44,7 +44,7 @@ public record S3Address(
         return new S3Address(bucket, key, Optional.of(changed), endpoint, profile, encryption);
     }
 
-    /** As it is written in the configuration. */
+    /** The address as it is written in the configuration. */
     @Override
     public String toString() {
         String settings = Stream.of(

@@ -149,7 +149,7 @@ public final class S3Object implements SharedObject {
         return again(found);
     }
 
-    /** With a buffer of its own: whoever reads it moves its position. */
+    /** A copy of an answer with its own buffer, because reading a buffer moves its position. */
     private static ReadAnswer.Found again(ReadAnswer.Found found) {
         return new ReadAnswer.Found(found.version(), found.content().duplicate());
     }
@@ -197,7 +197,7 @@ public final class S3Object implements SharedObject {
         }
     }
 
-    /** Some services send the ETag only when they are asked for the object. */
+    /** The answer for an accepted write. Without an ETag it reads the object, because some services send the ETag only then. */
     private WriteAnswer written(Http.Answer answer, StampedContent stamped, long end) {
         Optional<String> tag = answer.header("etag");
         return tag.isPresent() ? new WriteAnswer.Written(stamped.version(tag.get())) : ownOrOther(stamped, end);

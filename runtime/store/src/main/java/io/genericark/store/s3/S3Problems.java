@@ -44,7 +44,7 @@ final class S3Problems {
                                 "none: it is tried again; if this lasts, see https://health.aws.amazon.com")));
     }
 
-    /** No answer to any attempt, not even an error. */
+    /** The problem when no attempt got an answer, not even an error. */
     Diagnostic silent(String method, Optional<S3Target> target, int attempts, Duration within) {
         return problem(
                 method,

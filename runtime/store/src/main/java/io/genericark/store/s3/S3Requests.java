@@ -73,7 +73,7 @@ final class S3Requests {
         }
     }
 
-    /** Empty until a request has found it. */
+    /** Where the requests go; empty until a request has found that out. */
     Optional<S3Target> knownTarget() {
         return Optional.ofNullable(known);
     }
@@ -105,7 +105,7 @@ final class S3Requests {
         return answer;
     }
 
-    /** Such as {@code MinIO at minio.example:9000}. */
+    /** The service's name for messages, such as {@code MinIO at minio.example:9000}. */
     String service() {
         return service;
     }

@@ -69,7 +69,7 @@ record S3Target(URI url, String region) {
         return "/" + address.bucket() + "/" + encoded(address.key());
     }
 
-    /** As Signature Version 4 wants it: everything but letters, digits and some signs. */
+    /** Percent-encodes a key as Signature Version 4 requires: everything but the unreserved characters. */
     private static String encoded(String key) {
         StringBuilder all = new StringBuilder();
         for (byte each : key.getBytes(StandardCharsets.UTF_8)) {

@@ -66,7 +66,7 @@ final class SigV4 {
         return sent;
     }
 
-    /** As the JDK's client sends it: without the port that the scheme implies. */
+    /** The Host header as the JDK's client sends it: without the port that the scheme implies. */
     private static String host(URI url) {
         int implied = "https".equals(url.getScheme()) ? 443 : 80;
         return url.getHost() + (url.getPort() < 0 || url.getPort() == implied ? "" : ":" + url.getPort());

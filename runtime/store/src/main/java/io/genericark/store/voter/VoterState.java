@@ -77,7 +77,7 @@ public record VoterState(long term, @Nullable PeerId votedFor, Snapshot snapshot
         return new VoterState(term, candidate, snapshot, entries);
     }
 
-    /** With these entries, which connect to the log. What contradicts them is dropped, together with everything after it. */
+    /** A copy with these entries appended, which must connect to the log. A conflicting entry is dropped, with everything after it. */
     public VoterState appending(List<LogEntryProto> offered) {
         int known = 0;
         while (known < offered.size() && has(offered.get(known))) {
@@ -93,13 +93,16 @@ public record VoterState(long term, @Nullable PeerId votedFor, Snapshot snapshot
         return new VoterState(term, votedFor, snapshot, log);
     }
 
-    /** With the leader's snapshot. The log after it stays if it continues the snapshot. */
+    /** A copy with the leader's snapshot installed. The log after the snapshot is kept if it continues the snapshot. */
     public VoterState installing(Snapshot newer) {
         List<LogEntryProto> rest = covers(newer.last()) ? from(newer.last().getIndex() + 1) : List.of();
         return new VoterState(term, votedFor, newer, rest);
     }
 
-    /** With a snapshot that a peer has taken of the same log; the same when this voter has a newer one, or lacks its last entry. */
+    /**
+     * A copy compacted with a snapshot that a peer has taken of the same log. Unchanged if this voter has a newer snapshot,
+     * or lacks the snapshot's last entry.
+     */
     public VoterState compacted(TermIndex upTo, ByteString state) {
         if (upTo.getIndex() <= snapshot.last().getIndex() || !covers(upTo)) {
             return this;

@@ -36,7 +36,7 @@ final class BackupNames {
         return nodes;
     }
 
-    /** Those that the backup contains, and those that it only uses. */
+    /** The names of the kits that the backup contains or uses. */
     static Set<String> kits(Backup backup) {
         var kits = new HashSet<String>();
         backup.kits().forEach(kit -> kits.add(kit.name()));

@@ -104,7 +104,10 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
                 now ? NewParameters.NOW : NewParameters.AT_NEXT_RESTORE);
     }
 
-    /** Another operator may have changed something while the question was open, and the plan would undo it unseen. */
+    /**
+     * Fails if the plan is no longer the one shown: another operator may have changed something meanwhile, and the plan
+     * would undo it unseen.
+     */
     private void requireUnchanged(ChangePlan shown, Definition wanted) {
         if (!find(snapshot(), wanted).changes().equals(shown.changes())) {
             throw Exit.REFUSED.failure(

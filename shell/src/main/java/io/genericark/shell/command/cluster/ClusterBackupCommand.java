@@ -113,7 +113,7 @@ final class ClusterBackupCommand extends Subcommand implements Callable<Integer>
                 others(snapshot, kits));
     }
 
-    /** As the node has last reported the kit. */
+    /** The version of a kit as the node has last reported it. */
     private static KitVersion version(ClusterSnapshot snapshot, NodeId node, String kit) {
         var report = snapshot.state().kits().onNodes().get(node);
         var none = new KitVersion("", "");

@@ -26,7 +26,7 @@ final class ClusterMaintenanceCommand extends Subcommand implements Callable<Int
     @Parameters(paramLabel = "on|off")
     private OnOff onOff = OnOff.OFF;
 
-    /** Of the resources and not of the nodes: nodes in maintenance keep each other from restarting, and start nothing. */
+    /** Sets maintenance on the resources, not on the nodes: nodes in maintenance keep each other from restarting, and start nothing. */
     @Override
     public Integer call() throws InterruptedException {
         var snapshot = snapshot();

@@ -124,7 +124,10 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
         return code;
     }
 
-    /** The settings name machines, and those of the backup may be gone, or in production in another cluster. */
+    /**
+     * Drops the backup's fencing settings unless the user asked for them: they name machines that may be gone, or in
+     * production in another cluster.
+     */
     private Definition withChosenFencing(Definition saved, ClusterSnapshot snapshot) {
         var settings = saved.fencing();
         var present = snapshot.state().fencing();

@@ -70,7 +70,7 @@ final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
                         ClusterStopCommand::stopped);
     }
 
-    /** Only its own node could stop such a service. */
+    /** Refuses the stop while a service is unprotected, because only its own node could stop such a service. */
     private static void requireProtected(ClusterSnapshot snapshot) {
         for (var hierarchy : Hierarchies.withPlacement(snapshot.state(), each -> each.phase() == Phase.UNPROTECTED)) {
             throw Exit.REFUSED.failure(
@@ -92,7 +92,7 @@ final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
                 : Progress.all(left);
     }
 
-    /** Empty when nothing of it can run any more. */
+    /** The progress of stopping a hierarchy; empty when nothing of it can run any more. */
     private static Optional<Progress> left(ClusterSnapshot snapshot, Hierarchy hierarchy) {
         var state = snapshot.state();
         var name = hierarchy.name();

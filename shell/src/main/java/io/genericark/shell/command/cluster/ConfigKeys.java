@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /** The keys of a node's configuration, as the node prints them. Pure. */
 record ConfigKeys(Config keys) {
-    /** Without keys if the text is that of a node of 0.2.0, which is not HOCON. */
+    /** Parses a node's effective configuration. The text of a node of 0.2.0 is not HOCON, and gives no keys. */
     static ConfigKeys parse(String text) {
         return new ConfigKeys(text.startsWith("ark.") ? ConfigFactory.parseString(text) : ConfigFactory.empty());
     }

@@ -52,7 +52,7 @@ public final class DefinitionFile {
             "cluster",
             Set.of("set"));
 
-    /** Those that would wait for their result. */
+    /** The commands that normally wait for their result. */
     private static final Set<String> WAITING =
             Set.of("resource start", "resource stop", "kit push", "node drain", "resource set", "cluster set");
 
@@ -63,7 +63,7 @@ public final class DefinitionFile {
     private final String name;
     private final StringWriter err = new StringWriter();
 
-    /** One for all lines: to build it takes longer than to run a command. */
+    /** The parser that all lines share, because building it takes longer than running a command. */
     private final CommandLine commands;
 
     /** Builds the command line of all commands, for commands that ask this node whatever their options say. */

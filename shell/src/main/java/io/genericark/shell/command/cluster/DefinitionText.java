@@ -44,7 +44,7 @@ final class DefinitionText {
                 .write(node -> new WrittenCommand("node", "drain", node.value(), "--force"));
     }
 
-    /** The same in the spellings of 0.3.0, which reads backups, too. */
+    /** The commands of a definition in the spellings of 0.3.0, which must be able to read backups too. */
     static List<String> commandsForBackup(Definition definition) {
         return new DefinitionText(definition).write(node -> new WrittenCommand("node", "standby", node.value()));
     }

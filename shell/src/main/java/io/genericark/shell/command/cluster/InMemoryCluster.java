@@ -51,7 +51,7 @@ final class InMemoryCluster implements NodeAccess.Transport {
         this(original, members(original), kits);
     }
 
-    /** With other nodes than the original. */
+    /** Creates an empty cluster like the original, but with these members. */
     InMemoryCluster(
             ClusterSnapshot original, SortedMap<NodeId, NodeRole> members, Function<AdminRequest, KitList> kits) {
         this.original = original;
@@ -147,7 +147,7 @@ final class InMemoryCluster implements NodeAccess.Transport {
                 command instanceof Command.Restore(Tag tag, var _, var _) ? new Command.Restore(tag, null) : command));
     }
 
-    /** What a command leaves as it was has been defined all the same. */
+    /** Records the goal that a command states. Even a command that changes nothing counts as part of the definition. */
     private void note(Command command) {
         if (command instanceof Command.Remove(Tag tag)) {
             Hierarchies.withAncestors(state, tag).forEach(each -> goals.put(each, DesiredState.OUT_OF_SERVICE));

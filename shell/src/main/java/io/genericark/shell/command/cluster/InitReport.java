@@ -41,7 +41,7 @@ record InitReport(
         FAILED,
         NOT_STARTED,
         NOT_INSTALLED,
-        /** It was not looked at. */
+        /** The service was neither checked nor changed. */
         LEFT_ALONE
     }
 
@@ -118,7 +118,7 @@ record InitReport(
         };
     }
 
-    /** As one word for this machine's shell. */
+    /** Quotes a path as one word for this machine's shell. */
     private static String quoted(Object path) {
         return Platform.isWindows() ? "\"" + path + "\"" : new WrittenCommand(path.toString()).toString();
     }

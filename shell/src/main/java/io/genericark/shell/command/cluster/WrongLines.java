@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * For one thread.
  */
 final class WrongLines {
-    /** Any other failure, such as a node that does not answer, would recur in each line. */
+    /** The failures that concern a single line. Any other one, such as a node that does not answer, would recur in each line. */
     private static final Set<Exit> OF_THE_LINE = Set.of(Exit.USAGE, Exit.NOT_FOUND, Exit.REFUSED);
 
     /** Past a limit of the cluster, every further line is wrong, and each takes time to find that out. */
@@ -77,7 +77,7 @@ final class WrongLines {
                 errors.stream().map(CommandFailure::message).toList());
     }
 
-    /** Also those in the values of options and policies. */
+    /** Splits words into the names that they may contain, including those in the values of options and policies. */
     private static List<String> names(List<String> words) {
         return words.stream().flatMap(word -> Stream.of(word.split("[=,]", -1))).toList();
     }

@@ -91,7 +91,7 @@ public final class Ark {
     }
 
     /**
-     * For commands that ask this node, whatever their options say.
+     * Creates the context for commands that ask the given node, whatever their options say.
      *
      * @param typed the words of a line that is being completed; empty when a command runs
      */
@@ -142,7 +142,7 @@ public final class Ark {
         return parsed != null && parsed.hasMatchedOption("--yes");
     }
 
-    /** True the first time that the command that runs meets this impact. */
+    /** Records an impact as shown. Returns true only the first time that the running command meets it. */
     boolean isNew(Impact impact) {
         return shown.add(impact);
     }
@@ -180,7 +180,7 @@ public final class Ark {
                 : page().painted(Tone.BAD, say(QuorumView.of(snapshot).warning()), 0);
     }
 
-    /** In the user's language. */
+    /** A message's text in the user's language. */
     public String say(Message message) {
         return console.language().text(message);
     }

@@ -58,12 +58,15 @@ public final class CommandSubmitter {
         this.reviews = reviews;
     }
 
-    /** For a caller that has shown the impact of its commands already. */
+    /** A submitter that shows no impact, for a caller that has already shown that of its commands. */
     public static CommandSubmitter afterReview(Ark ark) {
         return new CommandSubmitter(ark, false);
     }
 
-    /** For commands that belong together: the node would refuse an operator only after the first ones have stopped or started a service. */
+    /**
+     * Checks the permission for all commands up front: the node would refuse an operator only after the first ones have
+     * stopped or started a service.
+     */
     public void requirePermitted(List<Command> commands) {
         var permission = Permission.ofThisProcess(ark.node().socket());
         if (permission == Permission.OPERATE
@@ -79,19 +82,22 @@ public final class CommandSubmitter {
         return finish("accepted", answer, sentence(answer));
     }
 
-    /** The same for an amendment. */
+    /** Submits an amendment that is done as soon as it is accepted. */
     public int now(Amendment amendment) throws InterruptedException {
         var answer = amend(amendment);
         return finish("accepted", answer, sentence(answer));
     }
 
-    /** The same for commands that belong together; see {@link #all}. */
+    /** Submits commands that belong together (see {@link #all}), and are done as soon as they are accepted. */
     public int now(List<Command> commands, Message rest) {
         var answer = submitAll(commands, rest);
         return finish("accepted", answer, sentence(answer));
     }
 
-    /** The same for a command that this node has to know before the operator continues, with {@code systemctl stop ark} for example. */
+    /**
+     * Submits a command and waits until this node has applied it, because the operator may go on to {@code systemctl stop
+     * ark}, for example.
+     */
     public int applied(Command command) throws InterruptedException {
         var answer = reviewAndSubmit(command);
         awaitIndex(answer.index());
@@ -111,23 +117,23 @@ public final class CommandSubmitter {
         reviewAndSubmit(command);
     }
 
-    /** The same for an amendment. */
+    /** Submits an amendment without printing the answer. */
     public void quietly(Amendment amendment) throws InterruptedException {
         amend(amendment);
     }
 
-    /** The same for a command with a result that others build on: returns when it is there. */
+    /** Submits a command without printing the answer, and waits for the result that later steps build on. */
     public void quietly(Command command, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
             throws InterruptedException {
         await(reviewAndSubmit(command).index(), options, towards);
     }
 
-    /** The same for a kit of the node. */
+    /** Pushes a kit of the node without printing the answer, and waits until the joined nodes have written it. */
     public void quietly(AdminRequest.PushKit push, WaitOptions options) throws InterruptedException {
         await(reviewAndPush(push).index(), options, snapshot -> Progress.pushed(snapshot, push.name()));
     }
 
-    /** The same for a kit that the node does not have yet. */
+    /** Installs a kit that the node does not have yet without printing the answer, and waits until the joined nodes have written it. */
     public void quietly(AdminRequest.InstallKit install, WaitOptions options) throws InterruptedException {
         await(
                 answer(ark.node().install(install).outcome()).index(),
@@ -157,7 +163,7 @@ public final class CommandSubmitter {
         return service(reviewAndSubmit(command), options, towards);
     }
 
-    /** The same for an amendment. */
+    /** Submits an amendment that moves resources; waits for the result if the options say so. */
     public int service(Amendment amendment, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
             throws InterruptedException {
         return service(amend(amendment), options, towards);

@@ -93,7 +93,7 @@ public final class Inspections {
         return language.text(result) + reason + "\n" + lines(seen);
     }
 
-    /** Without the outcome OK, which says only that the paths could be traced, not that they are right. */
+    /** Formats a trace. The outcome OK is left out, because it says only that the paths could be traced, not that they are right. */
     public static String textOfTrace(Inspected seen, Language language) {
         return seen.outcome().equals("OK") && !seen.reason().isEmpty()
                 ? language.text(seen.reason()) + "\n" + lines(seen)

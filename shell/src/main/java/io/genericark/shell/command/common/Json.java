@@ -13,7 +13,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /** The JSON documents of docs/reference/json.md: one line each, starting with the name of the format. */
 public final class Json {
-    /** As the core's values are stored, but a message is its text. */
+    /** Writes the core's values as they are stored, except that a message becomes its text. */
     private static final JsonMapper MAPPER = Codec.mapper()
             .rebuild()
             .addModule(new SimpleModule("ark-documents")

@@ -181,7 +181,7 @@ public final class KitCheck {
                 : Message.of("Its parameters:{}", new Message("{}".repeat(lines.size()), lines));
     }
 
-    /** Its type, whether it is required, and what the kit says about it. */
+    /** A parameter's help: its type, whether it is required, and what the kit says about it. */
     public static Message help(Parameter p) {
         var need = p.required()
                 ? Message.of("required")

@@ -56,7 +56,7 @@ public final class LocalKits {
                     "directory of kit jars; default: ./plugins, else that of this installation or of installed kits")
     private @Nullable Path plugins;
 
-    /** That of the node; only a guess until its configuration is read. */
+    /** The node's scripts directory; only a guess until its configuration is read. */
     private Path ownScripts = OWN_SCRIPTS;
 
     private @Nullable SortedMap<String, Path> used;
@@ -296,7 +296,10 @@ public final class LocalKits {
         return KitChoice.scripts(directory).stream();
     }
 
-    /** For completion: the script kits of the default directories. Reads them when it is asked, so that other commands do not. */
+    /**
+     * Completion candidates: the script kits of the default directories. They are read lazily, so that other commands do
+     * not pay for it.
+     */
     public static final class Names implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {

@@ -19,7 +19,7 @@ public final class LocalNode {
                 .anyMatch(file -> !Files.notExists(file));
     }
 
-    /** Its configuration; empty, with a warning, if there is one that cannot be read. */
+    /** The local node's configuration. Empty if there is none, or, with a warning, if it cannot be read. */
     public static Optional<ArkConfig> config(Ark ark, Path file) {
         if (Files.notExists(file)) {
             return Optional.empty();

@@ -13,7 +13,7 @@ public final class NodeConfigFile {
 
     private NodeConfigFile() {}
 
-    /** The given file, or else that of the node that answers, or else the usual one, with a note. */
+    /** The configuration file to use: the given one, or else that of the running node, or else, with a note, the default one. */
     public static Path of(Ark ark, @Nullable Path given) {
         if (given != null) {
             return given;

@@ -37,7 +37,7 @@ public record NodeParameters(
         return new NodeParameters(fencing.parameters(), fencing.nodeParameters());
     }
 
-    /** Those that have a value on any node. */
+    /** The names of the parameters that have a value on any node. */
     public SortedSet<String> names() {
         var names = new TreeSet<>(everywhere.keySet());
         byNode.values().forEach(own -> names.addAll(own.keySet()));

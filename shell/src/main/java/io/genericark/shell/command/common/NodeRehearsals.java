@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
-/** Has nodes rehearse, and waits for their results. */
+/** Asks nodes to rehearse, and waits for their results. */
 public final class NodeRehearsals {
     private static final long ASK_EVERY_MILLIS = 250;
 

@@ -14,12 +14,12 @@ import java.util.stream.Stream;
  */
 public record ParameterWarnings(Kit kit, Object user) {
 
-    /** For all parameters of the user. */
+    /** The warnings about a complete set of parameters, including those about missing ones. */
     public List<Message> ofAll(NodeParameters all) {
         return Stream.concat(ofMissing(all).stream(), ofGiven(all).stream()).toList();
     }
 
-    /** For those that a command changes. */
+    /** The warnings about the parameters that a command changes. */
     public List<Message> ofGiven(NodeParameters given) {
         return Stream.concat(undeclared(given), unexpected(given)).distinct().toList();
     }

@@ -15,7 +15,7 @@ public final class PasswordHints {
         return hints("ark resource set " + tag, parameters);
     }
 
-    /** The same for the parameters of fencing. */
+    /** One hint for each fencing parameter that looks like a password and is given in clear text. */
     public static List<String> ofFencing(String kit, Map<String, String> parameters) {
         return hints("ark cluster set fencing " + kit, parameters);
     }

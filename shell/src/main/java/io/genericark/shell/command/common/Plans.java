@@ -26,7 +26,7 @@ public record Plans(Ark ark) {
         return steps(snapshot, List.of(command));
     }
 
-    /** The same for commands that belong together. */
+    /** The steps that the cluster would take for commands that belong together. Fails if it would refuse one of them. */
     public static List<Step> steps(ClusterSnapshot snapshot, List<Command> commands) {
         requireQuorum(snapshot);
         var dryRun = new DryRun(snapshot.state(), snapshot.nowMillis());
@@ -74,7 +74,7 @@ public record Plans(Ark ark) {
         warn(Impact.of(snapshot.state(), commands, snapshot.nowMillis()));
     }
 
-    /** The same for commands that must end no service: fails if they would. */
+    /** Fails if the commands would end a service; otherwise warns of their impact. */
     public void requireHarmless(ClusterSnapshot snapshot, List<Command> commands) {
         requireQuorum(snapshot);
         var impacts = Impact.of(snapshot.state(), commands, snapshot.nowMillis());
@@ -100,7 +100,7 @@ public record Plans(Ark ark) {
         ark.tell("warning: {}", impact.message());
     }
 
-    /** Without quorum the cluster decides nothing, and this node does not know its present state. */
+    /** Fails without quorum: the cluster then decides nothing, and this node does not know its current state. */
     public static void requireQuorum(ClusterSnapshot snapshot) {
         if (!snapshot.hasQuorum()) {
             throw Exit.REFUSED.failure(
@@ -154,7 +154,10 @@ public record Plans(Ark ark) {
                 Message.of("To carry out exactly this plan: ark switchover --from-plan {}", plan.id()));
     }
 
-    /** The same for a later switchover, as if it were due now. It has no id, because {@code ark switchover --from-plan} moves at once. */
+    /**
+     * Prints the plan of a scheduled switchover as if it were due now. The plan has no id, because {@code ark switchover
+     * --from-plan} moves at once.
+     */
     public int print(ClusterSnapshot snapshot, Command.ScheduleSwitchover command) {
         var commands = new ArrayList<Command>(List.of(command));
         var scheduled = after(snapshot, commands).policies().switchovers().get(command.tag());
@@ -191,7 +194,7 @@ public record Plans(Ark ark) {
         confirm(snapshot, List.of(command));
     }
 
-    /** The same for commands that belong together. */
+    /** If commands that belong together take something out of service, shows the plan and asks for confirmation. */
     public void confirm(ClusterSnapshot snapshot, List<Command> commands) {
         var steps = steps(snapshot, commands);
         var moves = new VipMoves(ark);
@@ -204,7 +207,7 @@ public record Plans(Ark ark) {
         confirm(snapshot, commands, steps, writes);
     }
 
-    /** The same for a command whose writes in AWS the caller has checked. */
+    /** If the command takes something out of service, shows the plan and asks. The caller has already checked its writes in AWS. */
     public void confirm(ClusterSnapshot snapshot, Command command, List<VipMoves.Write> writes) {
         confirm(snapshot, List.of(command), steps(snapshot, command), writes);
     }

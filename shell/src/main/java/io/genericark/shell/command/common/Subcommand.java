@@ -35,7 +35,7 @@ public abstract class Subcommand {
         return Objects.requireNonNull(own, "not part of a command line");
     }
 
-    /** For a command with several forms: refuses each argument that this form would ignore. */
+    /** Refuses each argument that this form of the command would ignore; {@code names} are those that it takes. */
     protected final void allowOnly(String form, String... names) {
         for (var name : given(spec())) {
             if (!List.of(names).contains(name)) {

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 public final class UserFile {
     private UserFile() {}
 
-    /** Its text, whatever its encoding; a file that cannot be read is a {@link CommandFailure}. */
+    /** Reads a file's text, whatever its encoding; a file that cannot be read is a {@link CommandFailure}. */
     public static String read(Path file) throws UnknownEncodingException {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw Exit.NOT_FOUND.failure("cannot read {}. Check that it is a file that you may read", file);

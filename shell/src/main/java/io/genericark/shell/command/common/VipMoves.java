@@ -58,13 +58,13 @@ public record VipMoves(Ark ark) {
         return check(snapshot, Hierarchies.of(state, command.tag()), command.to(), anyway);
     }
 
-    /** The same for a later switchover. The cluster does not check the paths again when it is due. */
+    /** Checks the paths to the VIPs for a scheduled switchover. The cluster does not check them again when it is due. */
     public List<Write> check(ClusterSnapshot snapshot, Command.ScheduleSwitchover command) {
         return check(snapshot, new Command.Switchover(command.tag(), command.to(), "", command.overlook()));
     }
 
     /**
-     * The same for all that leaves a node that is drained, removed or replaced.
+     * Checks the paths to the VIPs of all services that leave a node that is drained, removed or replaced.
      *
      * @param after the state when its services have moved
      */
@@ -72,7 +72,7 @@ public record VipMoves(Ark ark) {
         return checkLeaving(snapshot, node, after, Message.of("run: ark node drain {} --force", node));
     }
 
-    /** The same for a node that is drained by force, which only warns. */
+    /** Checks the paths to the VIPs of all services that leave a node that is drained by force. It only warns. */
     public List<Write> checkStandby(ClusterSnapshot snapshot, NodeId node, ClusterState after) {
         return checkLeaving(snapshot, node, after, null);
     }

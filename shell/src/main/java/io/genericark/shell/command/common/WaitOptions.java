@@ -15,7 +15,7 @@ public final class WaitOptions {
             description = "how long to wait for the result; default: ${DEFAULT-VALUE}")
     private Duration timeout = Duration.ofMinutes(2);
 
-    /** For a command that has a time limit of its own. */
+    /** Options that wait for at most this long, for a command that has a time limit of its own. */
     public static WaitOptions atMost(Duration timeout) {
         var options = new WaitOptions();
         options.timeout = timeout;

@@ -48,7 +48,10 @@ public final class KitNames extends Completions {
 
         private Units() {}
 
-        /** Without those that a kit cannot start: templates, masked units and ark itself. None when systemctl does not answer. Blocks. */
+        /**
+         * The systemd services that a kit can start, which excludes templates, masked units and ark itself. Empty when
+         * systemctl does not answer. Blocks.
+         */
         static List<String> of(String systemctl) {
             try {
                 var command =

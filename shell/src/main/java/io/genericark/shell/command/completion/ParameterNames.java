@@ -25,7 +25,10 @@ public record ParameterNames(Ark ark) implements DescribedNames {
         }
     }
 
-    /** After {@code --kit}, or that of the resource after {@code resource set}, or after {@code kit test}, {@code run} or {@code fencing}. */
+    /**
+     * The kit that the typed line is about: the word after {@code --kit}, {@code kit test}, {@code run} or {@code fencing},
+     * or the kit of the resource after {@code resource set}.
+     */
     private Optional<String> kit() {
         return after("--kit")
                 .or(() -> after("set")

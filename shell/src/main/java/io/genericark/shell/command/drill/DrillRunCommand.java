@@ -156,7 +156,7 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
         }
     }
 
-    /** It would abort the drill, possibly while the service is on its way. */
+    /** Refuses a drill during which a scheduled switchover is due: that would abort the drill, possibly while the service is moving. */
     private static void requireNoSwitchoverDue(ClusterSnapshot snapshot, DrillPlan plan) {
         var from = plan.isScheduled() ? plan.atMillis() : snapshot.nowMillis();
         var until = from + plan.windowMillis() + USUAL_LENGTH.toMillis();

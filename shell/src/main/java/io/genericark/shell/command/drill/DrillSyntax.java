@@ -17,7 +17,7 @@ final class DrillSyntax {
 
     private DrillSyntax() {}
 
-    /** For completion. */
+    /** Completion candidates: the names of the drill cases. */
     static final class CaseNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {

@@ -59,7 +59,7 @@ public record CommandHelp(CommandSpec command, Language language) {
         return language.text(String.join("\n", command.usageMessage().footer())).replaceFirst("^\n", "");
     }
 
-    /** Without the options that every command inherits. */
+    /** The command's parameters and options, without the options that every command inherits. */
     List<Argument> arguments() {
         return Stream.<ArgSpec>concat(command.positionalParameters().stream(), command.options().stream())
                 .filter(each -> !each.inherited())

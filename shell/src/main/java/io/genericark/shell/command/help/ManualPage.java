@@ -108,7 +108,7 @@ public final class ManualPage {
         roff.append(line.startsWith(".") ? "\\&" : "").append(escaped(line)).append('\n');
     }
 
-    /** Hyphens and quotes stay those of ASCII, so that commands can be pasted. */
+    /** Escapes text for roff. Hyphens and quotes stay ASCII, so that commands can be pasted. */
     private static String escaped(String text) {
         return text.replace("\\", "\\e")
                 .replace("-", "\\-")

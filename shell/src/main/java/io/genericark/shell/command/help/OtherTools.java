@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** The words of pcs, crm and lkcli, and the commands of ark for them: {@code other-tools.txt}. */
 final class OtherTools {
-    /** Those that stand for a name, which the other tools give in the same order. */
+    /** The placeholders that stand for a name, which the other tools take in the same order. */
     private static final Set<String> NAMES = Set.of("TAG", "NODE");
 
     private static final List<Row> ROWS = read();
@@ -55,7 +55,7 @@ final class OtherTools {
         return ROWS;
     }
 
-    /** Empty if there is no such tool. */
+    /** The rows for one tool; empty if there is no such tool. */
     static Optional<List<Row>> named(String tool) {
         return Optional.of(
                         ROWS.stream().filter(row -> row.tools().contains(tool)).toList())

@@ -52,7 +52,7 @@ public final class Suggestions {
                 .filter(name -> !HARMFUL_OPTIONS.contains(name));
     }
 
-    /** Empty unless one name is close, and closer than all others. */
+    /** The name that the user probably meant; empty unless one name is close, and closer than all others. */
     private static Optional<String> nearest(String typo, Collection<String> names) {
         var word = typo.toLowerCase(Locale.ROOT);
         for (var edits = 0; edits <= (word.length() < 6 ? 1 : 2); edits++) {

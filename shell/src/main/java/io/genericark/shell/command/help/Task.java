@@ -52,7 +52,7 @@ record Task(String title, List<String> commands) {
         return tasks;
     }
 
-    /** Its commands that the grammar has. */
+    /** The commands of this task that exist under the given parent. */
     List<CommandSpec> below(CommandSpec parent) {
         return commands.stream()
                 .flatMap(name -> Stream.ofNullable(parent.subcommands().get(name)))

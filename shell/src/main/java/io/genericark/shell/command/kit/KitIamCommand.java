@@ -56,7 +56,7 @@ final class KitIamCommand extends Subcommand implements Callable<Integer> {
         return Exit.OK.code();
     }
 
-    /** In a heredoc, only the start of an interpolation has to be escaped. */
+    /** The policy as a Terraform resource. In its heredoc, only the start of an interpolation has to be escaped. */
     private static String terraform(String name, String policy) {
         return """
                 resource "aws_iam_policy" "%s" {

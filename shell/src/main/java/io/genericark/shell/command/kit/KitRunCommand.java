@@ -72,7 +72,7 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
             Map.of("start", "restore", "stop", "remove", "monitor", "quickCheck");
     private static final Duration NODE_ANSWERS_WITHIN = Duration.ofSeconds(10);
 
-    /** For completion. */
+    /** Completion candidates: the names of the actions. */
     static final class ActionNames extends TreeSet<String> {
         private static final long serialVersionUID = 1;
 
@@ -181,7 +181,7 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
                         "{} cannot be run by hand; the actions are {}", word, String.join(" ", new ActionNames())));
     }
 
-    /** Empty on a machine without a node, and if the action needs nothing from a node that does not answer. */
+    /** The cluster's snapshot. Empty on a machine without a node, or if the node does not answer and the action does not need it. */
     private Optional<ClusterSnapshot> cluster(KitAction action) {
         try {
             return Optional.of(ark().node().within(NODE_ANSWERS_WITHIN).bareSnapshot());

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "Not a dry run: it restores, kills and removes a resource with these parameters, several times."
         })
 final class KitTestCommand extends Subcommand implements Callable<Integer> {
-    /** For completion. */
+    /** Completion candidates: the names of the contract tests. */
     static final class PromiseNames extends TreeSet<String> {
         private static final long serialVersionUID = 1;
 

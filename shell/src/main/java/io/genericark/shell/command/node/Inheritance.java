@@ -63,7 +63,7 @@ record Inheritance(NodeId heir, SortedMap<Tag, Integer> priorities, String site)
                 .orElse(from);
     }
 
-    /** The same as lines to type, for the time when the old node is gone. */
+    /** The commands that give the new node what it inherits, as lines to type once the old node is gone. */
     String text() {
         var lines = new ArrayList<String>();
         if (!site.isEmpty()) {

@@ -108,7 +108,7 @@ final class MaintenanceTurn {
                                 node));
     }
 
-    /** Until an upgrade is finished, a drained node cannot leave its services running. */
+    /** A reason to wait while the node still owns services: until an upgrade is finished, a drained node cannot leave them running. */
     private Optional<Later> notEmpty(ClusterSnapshot snapshot) {
         var progress = Progress.empty(snapshot, node);
         return progress instanceof Progress.Done

@@ -148,7 +148,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
         tell("Next, when {} has replaced {}:\n{}", node, old, inheritance.text());
     }
 
-    /** Such values describe the old machine. */
+    /** Tells the user that the old node's own parameters are not inherited, because such values describe the old machine. */
     private void noteOwnParameters(ClusterSnapshot snapshot) {
         snapshot.state().resources().forEach((tag, resource) -> {
             var own = resource.nodeParameters().get(old);

@@ -52,7 +52,7 @@ record RestartPreparation(Ark ark, NodeId node) {
         }
     }
 
-    /** True when such a hierarchy has arrived since, from another node that prepares its restart. */
+    /** Whether a hierarchy that needs ark is still to be moved away. One may have arrived from another node that prepares its restart. */
     boolean hasMoreToMove(ClusterState state) {
         return needingArk(state).stream().anyMatch(tag -> target(state, tag).isPresent());
     }

@@ -66,7 +66,7 @@ final class ResourceShowCommand extends Subcommand implements Callable<Integer> 
         return 0;
     }
 
-    /** None if this node lacks the kit. */
+    /** The parameters that a kit declares; empty if this node lacks the kit. */
     private List<Parameter> parameters(String kit) {
         try {
             return ark().node().kitsFor(kit).kits().stream()

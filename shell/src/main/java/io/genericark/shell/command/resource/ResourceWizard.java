@@ -103,7 +103,7 @@ final class ResourceWizard {
         }
     }
 
-    /** Such as nginx for {@code systemd:nginx.service}; empty if that is taken. */
+    /** A tag derived from the kit's name, such as nginx for {@code systemd:nginx.service}; empty if that tag is taken. */
     private String suggestedTag(Kit kit) {
         var name = kit.name().replaceFirst(".*:", "").replaceFirst("[.@].*", "");
         return name.isBlank() || exists(new Tag(name)) ? "" : name;
@@ -138,7 +138,7 @@ final class ResourceWizard {
         drafts.put(tag, new Draft(tag, kit.name(), parameters, needs));
     }
 
-    /** Only those that differ from their defaults. */
+    /** Asks for the kit's parameters, and returns those that differ from their defaults. */
     private Map<String, String> parameters(Kit kit) {
         var given = new LinkedHashMap<String, String>();
         kit.parameters().stream().filter(Parameter::required).forEach(each -> parameter(kit, each, given));

@@ -44,7 +44,7 @@ import java.util.TreeSet;
 
 /** Runs the checks of the AWS kits and reads the store, without a node, and measures their calls. Changes nothing. For one thread; blocks. */
 final class AwsTrial {
-    /** As on a node. */
+    /** The timeout of a fencing check, which is the same as on a node. */
     private static final long FENCE_CHECK_MILLIS = 20_000;
 
     private static final Duration STORE_WITHIN = Duration.ofSeconds(10);
@@ -195,7 +195,7 @@ final class AwsTrial {
         }
     }
 
-    /** If this read fails, so has the preflight, which says why. */
+    /** Learns the nodes' regions from the kit's snapshot. A failure is ignored, because the preflight has then failed too, and says why. */
     private void locateNodes(TrialHost host, Check of, Path log)
             throws IOException, TrialHost.Lost, InterruptedException {
         var check = new Check(of.tag(), of.id(), of.kit(), KitAction.SNAPSHOT, of.parameters(), of.timeoutMillis());

@@ -61,7 +61,7 @@ public final class CheckedNode {
                 : await(ark, new AdminRequest.InspectOn(in(snapshot), newId(), tag, inspection), Inspected.class);
     }
 
-    /** The same for an inspection that not every kit has; {@code cannot} is what a kit without it cannot do. */
+    /** Runs an inspection that not every kit has; {@code cannot} says what a kit without it cannot do. */
     public Inspected inspect(Ark ark, ClusterSnapshot snapshot, Tag tag, Inspection inspection, String cannot)
             throws InterruptedException {
         if (isLocal(snapshot)) {

@@ -106,7 +106,7 @@ public record Alias(List<String> released, List<String> shown) {
         return Character.isUpperCase(word.charAt(0));
     }
 
-    /** Of the words that are neither an option nor its value. */
+    /** The positions of the words that are neither an option nor its value. */
     private static List<Integer> positions(List<String> line) {
         var positions = new ArrayList<Integer>();
         for (var at = 0; at < line.size(); at += WITH_VALUE.contains(line.get(at)) ? 2 : 1) {

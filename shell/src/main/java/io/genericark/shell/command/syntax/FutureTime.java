@@ -55,7 +55,7 @@ public final class FutureTime {
         };
     }
 
-    /** For the operator to check, since the cluster's answer has only the offset. */
+    /** Spells out the time with its zone for the operator to check, since the cluster's answer has only the offset. */
     public static Message confirmation(long atMillis, ZonedDateTime now) {
         return Message.of(
                 "that is {} (time zone {}), {}",

@@ -33,7 +33,7 @@ public final class TimeSyntax {
 
     private TimeSyntax() {}
 
-    /** For picocli, which names the option. */
+    /** Parses an option's value for picocli, which adds the option's name to an error. */
     public static TypedTime convert(String text) {
         try {
             return parse(text);

@@ -17,7 +17,10 @@ public sealed interface TypedTime {
     /** A distance from now, such as {@code +1h30m}. The sign may be empty. */
     record Distance(String sign, Duration length) implements TypedTime {}
 
-    /** Without a day, the nearest such time in the wanted direction. Without an offset, in the user's zone. */
+    /**
+     * A time on the clock. Without a day it is the nearest such time in the wanted direction; without an offset it is in
+     * the user's zone.
+     */
     record ClockTime(Optional<UnaryOperator<LocalDate>> day, Optional<LocalTime> time, Optional<ZoneId> offset)
             implements TypedTime {
 
@@ -42,7 +45,7 @@ public sealed interface TypedTime {
         }
     }
 
-    /** As the beginning of a period that lasts until now. */
+    /** This time in epoch milliseconds, read as the beginning of a period that lasts until now. */
     default long sinceMillis(long nowMillis, ZoneId zone) {
         return Math.max(
                 0,

@@ -45,7 +45,10 @@ import picocli.CommandLine.Parameters;
             "Names what is left for you to fix. Exit code 3 if something is."
         })
 final class VipRepairCommand extends Subcommand implements Callable<Integer> {
-    /** In a row without progress. A node ignores the request while it checks the resource, and one recover writes only for some seconds. */
+    /**
+     * The most attempts in a row without progress. A node ignores the request while it checks the resource, and one recover
+     * writes only for some seconds.
+     */
     private static final int ATTEMPTS = 4;
 
     private static final long ASK_EVERY_MILLIS = 250;
@@ -106,7 +109,7 @@ final class VipRepairCommand extends Subcommand implements Callable<Integer> {
         return (problems(after).isEmpty() && after.unchecked().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 
-    /** Also those of the baseline, which this very rehearsal may have set. */
+    /** All problems of a rehearsal, including those of the baseline, which this very rehearsal may have set. */
     private static List<Diagnostic> problems(RehearsedResource found) {
         return Stream.concat(found.worse().stream(), found.known().stream()).toList();
     }
@@ -124,7 +127,7 @@ final class VipRepairCommand extends Subcommand implements Callable<Integer> {
         return owner;
     }
 
-    /** Without a plan, no changes would look like nothing to repair. */
+    /** Rehearses on the owner. Fails if the kit could make no plan, because that would look like nothing to repair. */
     private RehearsedResource observe(NodeRehearsals rehearsals, NodeId owner) {
         var found = rehearsals.run(owner, new TreeSet<>(Set.of(tag))).stream().findFirst();
         var unplanned = found.flatMap(result -> result.unchecked().stream()

@@ -38,7 +38,7 @@ public final class WalkOptions {
         return !sources.isEmpty() || !ports.isEmpty();
     }
 
-    /** One for each VIP. */
+    /** One reachability check for each VIP. */
     public List<ReachabilityCheck> walks(Ark ark, VipOptions vips) {
         var blocks = parsed("--from", sources.stream().filter(WalkOptions::isAddress), CidrBlock::parse);
         var given = parsed("--port", ports.stream(), PortRange::ofService);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** All that the page may change. A parameter's name is {@code NAME}, or {@code NODE/NAME} for one node. */
+/** A change that the web page may request. A parameter's name is {@code NAME}, or {@code NODE/NAME} for one node. */
 public sealed interface Change {
     /** A change of a resource, or of its hierarchy. */
     sealed interface OfResource extends Change {
@@ -55,7 +55,7 @@ public sealed interface Change {
             boolean starts)
             implements OfResource {}
 
-    /** Only what the user has changed, so that it undoes no other user's change. */
+    /** An edit of a resource. It holds only what the user has changed, so that it undoes no other user's change. */
     record Edit(
             Tag tag,
             SortedMap<String, String> parameters,

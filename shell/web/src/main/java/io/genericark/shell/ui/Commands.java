@@ -29,7 +29,7 @@ public interface Commands {
     /** Runs the commands and waits for their results, unless the plan has changed; returns what they have printed. */
     String apply(Asker asker, Change change, String planId);
 
-    /** For a new resource. */
+    /** The form that creates a resource of this kit. */
     Form form(NodeAccess node, String kit);
 
     Form form(NodeAccess node, Tag tag);

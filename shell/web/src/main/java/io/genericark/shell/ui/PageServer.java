@@ -120,7 +120,7 @@ public final class PageServer implements AutoCloseable {
     }
 
     /**
-     * For one user.
+     * Starts a server for a single user.
      *
      * @param announcer gets each one-time link, the first before this returns
      */
@@ -134,7 +134,7 @@ public final class PageServer implements AutoCloseable {
     }
 
     /**
-     * For all users of a node, who get their links from it.
+     * Starts a server for all users of a node, who get their links from that node.
      *
      * @param limit the page offers no user more than this
      */

@@ -81,7 +81,7 @@ public final class PemFiles {
                 .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1))));
     }
 
-    /** Otherwise the server would start, and every handshake would fail without a word. */
+    /** Whether the key belongs to the certificate. If not, the server would start, and every handshake would fail silently. */
     private static boolean isPair(PrivateKey key, Certificate certificate) throws GeneralSecurityException {
         var signature = Signature.getInstance(
                 switch (key.getAlgorithm()) {

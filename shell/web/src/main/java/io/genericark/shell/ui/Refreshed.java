@@ -19,7 +19,7 @@ final class Refreshed<T> {
         everyMillis = every.toMillis();
     }
 
-    /** Empty until the first fetch has ended. */
+    /** The last fetched value, which is empty until the first fetch has ended. Starts a fetch in the background if one is due. */
     synchronized Optional<T> get(Supplier<T> fetch) {
         var now = time.nowMillis();
         if (!isFetching && (now >= dueMillis || now < dueMillis - everyMillis)) { // the clock may have been set back

@@ -31,7 +31,7 @@ public final class ServiceAddress implements AutoCloseable {
         return socket.toAbsolutePath().resolveSibling(socket.getFileName() + ".ui");
     }
 
-    /** Until this is closed, or the process ends. */
+    /** Publishes the page's address in a locked file, until the result is closed or the process ends. */
     public static ServiceAddress publish(Path socket, URI page) throws IOException {
         var file = file(socket);
         var draft = Files.createTempFile(Objects.requireNonNull(file.getParent()), "ui", ".new");
@@ -49,7 +49,7 @@ public final class ServiceAddress implements AutoCloseable {
         }
     }
 
-    /** Empty if no service runs for the node behind this socket. */
+    /** The page's address; empty if no service runs for the node behind this socket. */
     public static Optional<URI> find(Path socket) throws IOException {
         try (var channel = FileChannel.open(file(socket), StandardOpenOption.READ)) {
             return isLocked(channel)

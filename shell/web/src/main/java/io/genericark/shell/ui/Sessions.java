@@ -49,7 +49,7 @@ final class Sessions {
         return session;
     }
 
-    /** Empty if the session is unknown or has ended. */
+    /** Returns a session's user and resets its idle time; empty if the session is unknown or has ended. */
     synchronized Optional<PageUser> use(Session session) {
         var now = time.nowMillis();
         uses.values()

@@ -8,14 +8,14 @@ import java.util.Optional;
 record StoreRow(State state) {
     enum State {
         ONLINE,
-        /** It does not vote yet. */
+        /** The store has been chosen, but does not vote yet. */
         JOINING,
         /** A node cannot read or write it, or not quickly enough. */
         FAILED,
         UNKNOWN
     }
 
-    /** Empty if the cluster has no store, and gets none. */
+    /** The row for the cluster's store; empty if it has none, and none has been chosen. */
     static Optional<StoreRow> of(ClusterSnapshot snapshot) {
         var cluster = snapshot.state();
         var store = cluster.store();

@@ -77,7 +77,7 @@ final class AccessMapper {
                 : new PortRange(protocol, 0, PortRange.LAST);
     }
 
-    /** Empty for one that has ended, and may still be listed next to its successor. */
+    /** Converts an association; empty for one that has ended, which may still be listed next to its successor. */
     static Optional<DirectConnectAssociation> association(DirectConnectGatewayAssociation association, TgwId tgw) {
         if (association.associationState() == DirectConnectGatewayAssociationState.DISASSOCIATED) {
             return Optional.empty();

@@ -54,7 +54,7 @@ final class CallBatch {
             return task.state() == Future.State.SUCCESS ? time : Duration.ZERO;
         }
 
-        /** Empty before the round trip, and after a failure. */
+        /** The call's result; empty before the round trip, and after a failure. */
         Optional<R> find() {
             return task.state() == Future.State.SUCCESS ? Optional.of(task.resultNow()) : Optional.empty();
         }

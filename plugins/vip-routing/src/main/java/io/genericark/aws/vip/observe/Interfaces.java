@@ -38,7 +38,7 @@ final class Interfaces {
         this.ec2 = ec2;
     }
 
-    /** Requests those of nodes, and those that routes pointed to at an earlier read. */
+    /** Requests the interfaces of the nodes, and those that routes pointed to at an earlier read. */
     void request(CallBatch batch, Set<EniId> earlierTargets) {
         Set<String> ids = new LinkedHashSet<>();
         if (where.equals(request.start())) {
@@ -89,7 +89,10 @@ final class Interfaces {
         return batch.add("the network interfaces in " + where, () -> ec2.interfaces(filter, values));
     }
 
-    /** A route for another single address is that of another cluster's VIP. Wider ones lead to firewalls. */
+    /**
+     * Whether a route may affect the VIPs. One for another single address belongs to another cluster's VIP; wider ones may
+     * lead to firewalls.
+     */
     private boolean mayMatter(Route route) {
         return route.destinationPrefixListId() != null
                 || Stream.of(route.destinationCidrBlock(), route.destinationIpv6CidrBlock())

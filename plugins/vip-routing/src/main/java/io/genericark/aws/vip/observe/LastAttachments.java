@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>In memory only. Thread-safe.
  */
 final class LastAttachments {
-    /** Empty for a route that drops packets on purpose. */
+    /** The attachment to which each route last led; empty for a route that drops packets on purpose. */
     private final Map<RouteId, Optional<AttachmentId>> last = new ConcurrentHashMap<>();
 
     private record RouteId(TableId table, Destination destination) {}

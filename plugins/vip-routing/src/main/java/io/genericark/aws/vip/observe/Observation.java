@@ -41,19 +41,18 @@ public record Observation(
         DETACHED
     }
 
-    /** Copies. */
     public Observation {
         rights = Collections.unmodifiableMap(new TreeMap<>(rights));
         lost = Set.copyOf(lost);
         failures = Map.copyOf(failures);
     }
 
-    /** The same with another topology. */
+    /** A copy with another topology. */
     Observation with(Topology other) {
         return new Observation(other, own, link, rights, lost, failures);
     }
 
-    /** The same, knowing that these routes were there before. */
+    /** A copy that knows these routes as lost: an earlier observation had them. */
     public Observation without(Set<VipRoute> routes) {
         return new Observation(topology, own, link, rights, routes, failures);
     }

@@ -28,7 +28,7 @@ public record ObservationRequest(
         NodeNames nodes) {
 
     /**
-     * Another account.
+     * Another account, which is read through a role.
      *
      * @param region the only region in which to use the role; all regions if empty
      */
@@ -40,16 +40,14 @@ public record ObservationRequest(
         /** A tag of the interface, whose value is the node's name. */
         record Tagged(String key) implements NodeNames {}
 
-        /** Their ids, with the nodes' names. */
+        /** The nodes' interfaces, listed by id with each node's name. */
         record Listed(Map<EniId, String> nodes) implements NodeNames {
-            /** Copies. */
             public Listed {
                 nodes = Map.copyOf(nodes);
             }
         }
     }
 
-    /** Copies. */
     public ObservationRequest {
         vips = List.copyOf(vips);
         regions = Set.copyOf(regions);
@@ -61,7 +59,7 @@ public record ObservationRequest(
         return regions.isEmpty();
     }
 
-    /** This node's own credentials and each role's. */
+    /** The ways to access a region: with this node's own credentials, and with each role that applies there. */
     Set<RegionAccess> in(String region) {
         Set<RegionAccess> all = new LinkedHashSet<>();
         all.add(new RegionAccess(region, Optional.empty()));

@@ -74,7 +74,7 @@ final class PlaceRead {
         scheduler.await(task, deadline);
     }
 
-    /** The same, but only while no round trip takes longer than this. */
+    /** Waits for the read until the deadline, but gives up as soon as a round trip takes longer than {@code silence}. */
     void awaitWhileAnswering(long from, Duration silence, long deadline) throws InterruptedException {
         long last;
         do {
@@ -83,7 +83,7 @@ final class PlaceRead {
         } while (!task.isDone() && answered != last);
     }
 
-    /** Empty while it runs, and if it was cancelled. */
+    /** The result of the read; empty while it runs, and if it was cancelled. */
     Optional<Result> result() {
         Future.State state = task.state();
         return switch (state) {

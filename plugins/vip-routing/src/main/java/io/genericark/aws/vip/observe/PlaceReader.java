@@ -47,7 +47,7 @@ final class PlaceReader {
     /** The result of reading one place. */
     sealed interface Result {}
 
-    /** It could not be read. */
+    /** The place could not be read. */
     record Failed(KitException why) implements Result {}
 
     /**

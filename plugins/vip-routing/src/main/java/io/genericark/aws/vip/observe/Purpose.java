@@ -4,9 +4,9 @@ package io.genericark.aws.vip.observe;
 public enum Purpose {
     /** Clients wait, and the region of the former owner may be down. Uses nothing that was read before the action. */
     TAKEOVER,
-    /** Also uses the results of slow reads that earlier actions have begun. */
+    /** A read for a repair, which also uses the results of slow reads that earlier actions have begun. */
     REPAIR,
-    /** The same, but nothing is written. */
+    /** A read for a check. It uses earlier slow reads as a repair does, but nothing is written. */
     CHECK,
     /** An administrator asks about the present. Waits for a place as long as it keeps answering, and leaves no read running. */
     SURVEY,

@@ -49,13 +49,13 @@ final class TopologyDiscovery {
     /** How much of one place to read. */
     sealed interface Scope {
 
-        /** Nothing: use this earlier result. */
+        /** Read nothing, and use this earlier result. */
         record Nothing(Result before) implements Scope {}
 
         /** Everything, but in the background: the place is known to be slow. */
         record Background() implements Scope {}
 
-        /** Only its routes and interfaces; the rest comes from this earlier result. */
+        /** Read only the place's routes and interfaces; the rest comes from this earlier result. */
         record Routes(Contents before) implements Scope {}
 
         /** Everything. The time for which the place has been silent already counts towards its grace period. */

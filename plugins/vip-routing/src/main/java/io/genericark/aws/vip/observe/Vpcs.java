@@ -47,7 +47,7 @@ final class Vpcs {
         return CallBatch.listed(found);
     }
 
-    /** Requests those of these VPCs that were not requested before. */
+    /** Requests the VPCs among these that were not requested before, with their subnets and route tables. */
     void request(CallBatch batch, Set<String> ids) {
         for (List<String> some : Ec2Reads.chunks(ids.stream().filter(requested::add))) {
             vpcs.add(batch.add("the VPCs in " + where, () -> ec2.vpcs(some)));

@@ -26,7 +26,6 @@ public record Calls(Map<Place, Integer> writes, Map<Place, Integer> reads, doubl
     private static final int BUCKET = 50;
     private static final double REFILL_PER_SECOND = 5;
 
-    /** Copies. */
     public Calls {
         writes = new TreeMap<>(writes);
         reads = new TreeMap<>(reads);

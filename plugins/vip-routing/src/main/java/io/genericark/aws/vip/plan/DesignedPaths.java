@@ -32,11 +32,11 @@ final class DesignedPaths {
 
     /** How a path ends. If a packet may take several paths, the end that is listed first here counts. */
     enum End {
-        /** In something that cannot be followed, and that may be a firewall. */
+        /** The path ends in something that cannot be followed, and that may be a firewall. */
         UNKNOWN,
-        /** At a route that drops packets on purpose. */
+        /** The path ends at a route that drops packets on purpose. */
         BLACKHOLE,
-        /** For lack of a route, an attachment or an association, or on the way to the internet. */
+        /** The path ends for lack of a route, an attachment or an association, or leads to the internet. */
         NOWHERE,
         ARRIVES
     }

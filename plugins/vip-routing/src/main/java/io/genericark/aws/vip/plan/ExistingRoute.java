@@ -7,7 +7,7 @@ import io.genericark.aws.vip.topology.RouteState;
 /** The route that a table has for exactly one VIP. */
 sealed interface ExistingRoute {
 
-    /** No route. */
+    /** The table has no route for the VIP. */
     record None() implements ExistingRoute {}
 
     /**

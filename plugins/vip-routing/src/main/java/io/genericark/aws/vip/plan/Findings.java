@@ -170,7 +170,7 @@ final class Findings {
         }
     }
 
-    /** Tables that may take no other path than that of the node's own address. */
+    /** Adds findings for the tables that may take no other path than the one to the node's own address. */
     private void addGuarded(List<TableId> guarded) {
         Map<String, List<TableId>> byCause = new LinkedHashMap<>();
         String path =

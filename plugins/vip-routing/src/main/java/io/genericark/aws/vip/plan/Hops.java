@@ -28,9 +28,9 @@ final class Hops {
 
     /** What to assume about a transit gateway in a place that could not be read. */
     enum Unseen {
-        /** It does not reach the owner. */
+        /** The path does not reach the owner. */
         LOST,
-        /** It reaches the owner. */
+        /** The path reaches the owner. */
         LEADS
     }
 

@@ -84,7 +84,10 @@ public final class Isolation {
         return ends.isEmpty() || ends.stream().anyMatch(Optional::isEmpty) ? Optional.empty() : ends.getFirst();
     }
 
-    /** If a default route has led the packets into an egress VPC, the route is missing in the gateway's table before it. */
+    /**
+     * The table to blame for a path's end. If a default route has led into an egress VPC, the route is missing in the
+     * gateway's table before it.
+     */
     private TableId responsible(TableId end, List<TableId> passed) {
         boolean ofEgress =
                 index.routeTable(end).filter(it -> !firewalls.areIn(it.vpc())).isPresent();

@@ -31,7 +31,6 @@ import java.util.Set;
  */
 public record Plan(List<VipChange> changes, List<PlanFinding> findings, List<VipChange> rewrites) {
 
-    /** Copies. */
     public Plan {
         changes = List.copyOf(changes);
         findings = List.copyOf(findings);

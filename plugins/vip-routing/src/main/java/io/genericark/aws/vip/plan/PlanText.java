@@ -14,7 +14,7 @@ public final class PlanText {
 
     private PlanText() {}
 
-    /** Some lines, each ended by a line break. */
+    /** The plan as lines of text, each ended by a line break. */
     public static String of(Plan plan, Topology topology) {
         StringBuilder text = new StringBuilder();
         int stage = -1;

@@ -16,9 +16,9 @@ record RouteChoice(List<NextHop> nextHops, Basis basis, List<TableId> next, Set<
 
     /** Why the table has these targets. */
     enum Basis {
-        /** They are the planner's choice, to be written unless the table has them. */
+        /** The planner has chosen the next hops; they are written unless the table already has them. */
         CHOSEN,
-        /** They are those of its present route, which may be a wider one. Nothing is written. */
+        /** The next hops are those of the table's current route, which may be a wider one. Nothing is written. */
         KEPT
     }
 

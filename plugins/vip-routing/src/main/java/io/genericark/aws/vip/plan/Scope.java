@@ -29,7 +29,7 @@ public record Scope(
         KEEP
     }
 
-    /** For the kit {@code cross-region-tgw}. */
+    /** Creates the scope of the kit {@code cross-region-tgw}. */
     public Scope(Set<String> regions, Set<TableId> include, Set<TableId> exclude, Missing missing) {
         this(regions, include, exclude, missing, Optional.empty());
     }
@@ -52,7 +52,7 @@ public record Scope(
         return new Scope(Set.of(), Set.of(), Set.of(), missing);
     }
 
-    /** The same without these tables. */
+    /** A copy that also excludes these tables. */
     public Scope without(Collection<TableId> tables) {
         Set<TableId> more = new HashSet<>(exclude);
         more.addAll(tables);

@@ -41,7 +41,6 @@ public sealed interface VipChange extends Change {
             String why)
             implements VipChange {
 
-        /** Copies. */
         public RouteChange {
             after = List.copyOf(after);
         }

@@ -79,7 +79,10 @@ final class VipPlan {
         });
     }
 
-    /** While all nodes are in one VPC, a move changes only its tables. Other VPCs keep their gateway. */
+    /**
+     * Rewrites of the chosen routes that are already right. While all nodes are in one VPC, a move changes only its tables;
+     * other VPCs keep their gateway.
+     */
     Stream<VipChange> rewrites() {
         boolean apart = !index.topology().unread().isEmpty()
                 || index.topology().enis().stream()

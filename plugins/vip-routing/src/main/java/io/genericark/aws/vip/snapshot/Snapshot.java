@@ -40,7 +40,7 @@ public record Snapshot(List<CidrBlock> vips, Scope scope, Clients clients, Topol
      */
     private static final String SECOND_FORMAT = "ark.vip-topology/2";
 
-    /** Has the VIPs and the topology only. */
+    /** The name of the first format, which has the VIPs and the topology only. */
     private static final String FIRST_FORMAT = "ark.vip-topology/1";
 
     private static final DefaultPrettyPrinter LINES = new DefaultPrettyPrinter(
@@ -63,12 +63,11 @@ public record Snapshot(List<CidrBlock> vips, Scope scope, Clients clients, Topol
                     Optional.class, o -> o.setNullHandling(JsonSetter.Value.construct(Nulls.SET, Nulls.SET)))
             .build();
 
-    /** Copies. */
     public Snapshot {
         vips = List.copyOf(vips);
     }
 
-    /** Of a resource with default parameters, and without access rules. */
+    /** Creates the snapshot of a resource with default parameters, without access rules. */
     public Snapshot(List<CidrBlock> vips, Topology topology) {
         this(vips, Scope.all(Scope.Missing.LEAVE), Clients.UNSPECIFIED, topology, AccessRules.NONE);
     }

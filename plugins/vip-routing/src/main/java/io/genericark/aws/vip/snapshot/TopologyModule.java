@@ -95,7 +95,7 @@ final class TopologyModule extends SimpleModule {
         }
     }
 
-    /** It names no type, so that {@link ParseErrors} shows the reason as it is. */
+    /** An exception that names no type, so that {@link ParseErrors} shows the reason as it is. */
     private static InvalidFormatException invalid(JsonParser from, String why) {
         return InvalidFormatException.from(from, why, from.getString(), null);
     }

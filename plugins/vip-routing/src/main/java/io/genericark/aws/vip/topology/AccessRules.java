@@ -16,16 +16,15 @@ public record AccessRules(
         List<DirectConnectAssociation> directConnect,
         List<Unread> unread) {
 
-    /** Nothing was read. */
+    /** The rules when none were read. */
     public static final AccessRules NONE = new AccessRules(List.of(), List.of(), List.of(), List.of());
 
     /**
-     * Between a Direct Connect gateway and a transit gateway.
+     * An association between a Direct Connect gateway and a transit gateway.
      *
      * @param allowedPrefixes exactly what is announced to the other side, whatever the routes are
      */
     public record DirectConnectAssociation(String id, String gateway, TgwId tgw, List<CidrBlock> allowedPrefixes) {
-        /** Copies. */
         public DirectConnectAssociation {
             allowedPrefixes = List.copyOf(allowedPrefixes);
         }

@@ -10,7 +10,7 @@ public sealed interface Attachment {
 
     State state();
 
-    /** Its transit gateways: one, or both sides of a peering. */
+    /** The attachment's transit gateways: one, or both sides of a peering. */
     List<TgwId> gateways();
 
     /** Whether it carries packets. */
@@ -82,7 +82,7 @@ public sealed interface Attachment {
     record Side(TgwId tgw, Place place) {}
 
     /**
-     * To something that is not followed any further.
+     * An attachment to something that is not followed any further.
      *
      * @param resource its id as AWS writes it
      */

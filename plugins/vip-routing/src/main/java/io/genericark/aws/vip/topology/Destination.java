@@ -40,7 +40,6 @@ public sealed interface Destination {
      * @param id {@code pl-...}
      */
     public record PrefixList(String id, List<CidrBlock> entries) implements Destination {
-        /** Copies. */
         public PrefixList {
             entries = List.copyOf(entries);
         }

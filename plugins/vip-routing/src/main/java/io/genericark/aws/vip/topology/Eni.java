@@ -30,17 +30,17 @@ public record Eni(
         OFF
     }
 
-    /** The same, with this source/dest check. */
+    /** A copy with this source/dest check. */
     public Eni with(SourceDestCheck other) {
         return new Eni(id, place, vpc, subnet, other, node, address, endpoint);
     }
 
-    /** The same, of this node or of none. */
+    /** A copy that belongs to the given node, or to none. */
     public Eni of(Optional<String> other) {
         return new Eni(id, place, vpc, subnet, sourceDestCheck, other, address, endpoint);
     }
 
-    /** Its id, followed by its node's name if it has one. */
+    /** The interface's id, followed by its node's name if it has one. */
     public String shown() {
         return node.map(name -> id + " of " + name).orElse(id.value());
     }

@@ -20,7 +20,7 @@ public record PortRange(Protocol protocol, int from, int to) {
         TCP,
         UDP,
         ALL,
-        /** Such as ICMP: never the traffic of a service. */
+        /** Any other protocol, such as ICMP, which is never the traffic of a service. */
         OTHER;
 
         public String word() {

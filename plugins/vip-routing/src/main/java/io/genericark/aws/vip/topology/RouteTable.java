@@ -25,7 +25,7 @@ public record RouteTable(TableId id, Place place, VpcId vpc, Use use, List<Subne
         routes = List.copyOf(routes);
     }
 
-    /** The same, with different routes. */
+    /** A copy with different routes. */
     public RouteTable with(List<Route> others) {
         return new RouteTable(id, place, vpc, use, subnets, others);
     }

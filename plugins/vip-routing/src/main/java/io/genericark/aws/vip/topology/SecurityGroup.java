@@ -13,14 +13,12 @@ public record SecurityGroup(String id, VpcId vpc, List<EniId> members, List<Rule
 
     /** Allows ports for addresses, and for the members of other groups. */
     public record Rule(PortRange ports, List<CidrBlock> blocks, List<String> groups) {
-        /** Copies. */
         public Rule {
             blocks = List.copyOf(blocks);
             groups = List.copyOf(groups);
         }
     }
 
-    /** Copies. */
     public SecurityGroup {
         members = List.copyOf(members);
         inbound = List.copyOf(inbound);

@@ -10,7 +10,6 @@ import java.util.List;
  * @param blocks IPv4 and IPv6
  */
 public record Subnet(SubnetId id, String zone, List<CidrBlock> blocks) {
-    /** Copies. */
     public Subnet {
         blocks = List.copyOf(blocks);
     }

@@ -30,7 +30,7 @@ public sealed interface Target {
         }
     }
 
-    /** To a network interface. */
+    /** The route leads to a network interface. */
     public record Eni(EniId id) implements Target {
         @Override
         public String toString() {
@@ -38,7 +38,7 @@ public sealed interface Target {
         }
     }
 
-    /** To a transit gateway. */
+    /** The route leads to a transit gateway. */
     public record Tgw(TgwId id) implements Target {
         @Override
         public String toString() {
@@ -46,7 +46,10 @@ public sealed interface Target {
         }
     }
 
-    /** To a VPC endpoint: one of Network Firewall or a Gateway Load Balancer, or one for the prefix list of an AWS service. */
+    /**
+     * The route leads to a VPC endpoint: one of Network Firewall or a Gateway Load Balancer, or one for the prefix list of
+     * an AWS service.
+     */
     public record Endpoint(String id) implements Target {
         @Override
         public String toString() {
@@ -55,7 +58,8 @@ public sealed interface Target {
     }
 
     /**
-     * To anything else: an internet, NAT or virtual private gateway, a VPC peering, a core network of Cloud WAN.
+     * The route leads to anything else: an internet, NAT or virtual private gateway, a VPC peering, a core network of Cloud
+     * WAN.
      *
      * @param id as AWS writes it
      */

@@ -23,7 +23,7 @@ public record TgwRoute(Destination destination, List<AttachmentId> attachments, 
         return attachments.isEmpty();
     }
 
-    /** Its targets, and whether it is a blackhole. */
+    /** The route's targets as text, marked if it is a blackhole. */
     public String shown() {
         String to = attachments.stream().map(AttachmentId::value).collect(Collectors.joining(", "));
         if (state == RouteState.ACTIVE) {

@@ -31,7 +31,7 @@ public record TgwTable(
         return routes.size() < MOST_ROUTES;
     }
 
-    /** The same, with different routes. */
+    /** A copy with different routes. */
     public TgwTable with(List<TgwRoute> others) {
         return new TgwTable(id, tgw, associations, propagations, others);
     }

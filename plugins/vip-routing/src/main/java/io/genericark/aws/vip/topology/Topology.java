@@ -49,12 +49,12 @@ public record Topology(
                 tgwTables.stream().sorted(Comparator.comparing(TgwTable::id)).toList();
     }
 
-    /** The same, with different route tables of VPCs and transit gateways. */
+    /** A copy with different route tables of VPCs and transit gateways. */
     public Topology with(List<RouteTable> ofVpcs, List<TgwTable> ofGateways) {
         return new Topology(read, unread, vpcs, ofVpcs, enis, tgws, attachments, ofGateways);
     }
 
-    /** The same, with different network interfaces. */
+    /** A copy with different network interfaces. */
     public Topology withEnis(List<Eni> others) {
         return new Topology(read, unread, vpcs, routeTables, others, tgws, attachments, tgwTables);
     }

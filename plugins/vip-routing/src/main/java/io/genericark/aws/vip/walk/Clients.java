@@ -13,7 +13,6 @@ import java.util.List;
 public record Clients(List<CidrBlock> blocks, List<PortRange> ports) {
     public static final Clients UNSPECIFIED = new Clients(List.of(), List.of());
 
-    /** Copies. */
     public Clients {
         blocks = blocks.stream().distinct().toList();
         ports = ports.stream().distinct().toList();

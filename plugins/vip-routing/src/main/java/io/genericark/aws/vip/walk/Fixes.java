@@ -72,7 +72,7 @@ final class Fixes {
                         .toList());
     }
 
-    /** For a hop to an appliance whose source/dest check is still on after these fixes. */
+    /** The fix for a hop to an appliance whose source/dest check is still on after the fixes made so far. */
     Optional<Fix> checkOff(Hop hop, List<Fix> made) {
         return with(made).topology().enis().stream()
                 .filter(eni -> eni.id().value().equals(hop.to())

@@ -28,14 +28,14 @@ record Inspection(Map<String, Set<String>> firewalls) {
         firewalls = Collections.unmodifiableMap(new TreeMap<>(firewalls));
     }
 
-    /** After one more firewall. */
+    /** A copy that has passed one more firewall. */
     Inspection and(String where, String firewall) {
         Map<String, Set<String>> more = new HashMap<>(firewalls);
         more.merge(where, Set.of(firewall), Inspection::union);
         return new Inspection(more);
     }
 
-    /** For a packet that may take either path. */
+    /** The union of two inspections, for a packet that may take either path. */
     Inspection or(Inspection other) {
         Map<String, Set<String>> either = new HashMap<>();
         union(firewalls.keySet(), other.firewalls.keySet())

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * traffic may need, nor to override one that leads to a firewall or a blackhole. Pure.
  */
 record MissingRoutes(TopologyIndex index) {
-    /** For a table that sends the VIP the wrong way. */
+    /** The route to add to a table that sends the VIP the wrong way, if it lacks one. */
     Optional<Fix.Route> toVip(TableId table, CidrBlock vip, NextHop to) {
         return lacks(table, vip, vip) ? Optional.of(route(table, vip, to)) : Optional.empty();
     }
@@ -33,7 +33,7 @@ record MissingRoutes(TopologyIndex index) {
         return new Fix.Route(table, destination, to, AwsCommands.createRoute(region(table), table, destination, to));
     }
 
-    /** For a table that sends the replies to these addresses the wrong way. */
+    /** The routes to add to a table that sends the replies to these clients the wrong way. */
     List<Fix.Route> back(TableId table, Source source, CidrBlock clients) {
         CidrBlock destination = source instanceof Source.InVpc inVpc
                 ? index.vpc(inVpc.vpc()).stream()

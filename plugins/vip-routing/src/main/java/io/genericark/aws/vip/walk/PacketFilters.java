@@ -56,7 +56,7 @@ final class PacketFilters {
                 .toList();
     }
 
-    /** For the packets of clients that have crossed these borders. */
+    /** Whether network ACLs and security groups let through the packets of clients that cross these borders. */
     Verdict there(Source source, List<Border> borders) {
         Verdict verdict = Verdict.passes(List.of());
         if (!ports.isEmpty() && source.blocks().isEmpty()) {
@@ -75,7 +75,7 @@ final class PacketFilters {
         return verdict;
     }
 
-    /** For the replies. Security groups let them pass; network ACLs do not know that they are replies. */
+    /** Whether the replies get through. Security groups let them pass; network ACLs do not know that they are replies. */
     Verdict back(CidrBlock clients, List<Border> borders) {
         Verdict verdict = Verdict.passes(List.of());
         for (PortRange.Protocol protocol :

@@ -17,7 +17,6 @@ public record PacketPath(Source source, Direction direction, List<Hop> hops, Ver
         BACK
     }
 
-    /** Copies. */
     public PacketPath {
         hops = List.copyOf(hops);
     }

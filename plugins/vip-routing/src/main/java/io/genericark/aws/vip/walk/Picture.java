@@ -15,7 +15,6 @@ import java.util.Map;
  */
 public record Picture(String title, List<Node> nodes, List<Edge> edges) {
 
-    /** Copies. */
     public Picture {
         nodes = List.copyOf(nodes);
         edges = List.copyOf(edges);

@@ -25,7 +25,6 @@ import java.util.stream.Collectors;
  * @param ways the path there and back for each source
  */
 public record ReachabilityCheck(CidrBlock vip, String owner, List<PortRange> ports, List<PacketPath> ways) {
-    /** Copies. */
     public ReachabilityCheck {
         ports = List.copyOf(ports);
         ways = List.copyOf(ways);
@@ -46,7 +45,7 @@ public record ReachabilityCheck(CidrBlock vip, String owner, List<PortRange> por
         return of(topology, rules, owner, vip, clients, Scope.all(Scope.Missing.LEAVE));
     }
 
-    /** The same for a resource with this scope: the tables that it lists may route the VIP although they isolate the owner. */
+    /** Checks a VIP of a resource with this scope: the tables that it lists may route the VIP although they isolate the owner. */
     public static ReachabilityCheck of(
             Topology topology, AccessRules rules, EniId owner, CidrBlock vip, Clients clients, Scope scope) {
         TopologyIndex index = new TopologyIndex(topology);
@@ -64,7 +63,7 @@ public record ReachabilityCheck(CidrBlock vip, String owner, List<PortRange> por
                                 .toList());
     }
 
-    /** Only the ways of sources with one of these {@linkplain Source#names names}. */
+    /** A copy with only the paths of sources that have one of these {@linkplain Source#names names}. */
     public ReachabilityCheck from(Collection<String> names) {
         return new ReachabilityCheck(
                 vip,

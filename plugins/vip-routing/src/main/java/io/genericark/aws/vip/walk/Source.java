@@ -29,7 +29,6 @@ public sealed interface Source {
     /** Subnets of a VPC in one zone whose packets take the same path. */
     record InVpc(VpcId vpc, Place place, String zone, List<SubnetId> subnets, List<CidrBlock> blocks)
             implements Source {
-        /** Copies. */
         public InVpc {
             subnets = List.copyOf(subnets);
             blocks = List.copyOf(blocks);
@@ -90,7 +89,6 @@ public sealed interface Source {
             AttachmentId attachment, TgwId tgw, Place place, String resource, List<CidrBlock> blocks, String why)
             implements Source {
 
-        /** Copies. */
         public Attached {
             blocks = List.copyOf(blocks);
         }

@@ -31,13 +31,12 @@ public record Verdict(Kind kind, String reason, List<String> next, List<String> 
         ARRIVES
     }
 
-    /** Copies. */
     public Verdict {
         next = next.stream().distinct().toList();
         conditions = conditions.stream().distinct().toList();
     }
 
-    /** Without commands and conditions. */
+    /** Creates a verdict without commands and conditions. */
     public Verdict(Kind kind, String reason) {
         this(kind, reason, List.of(), List.of());
     }
@@ -68,7 +67,7 @@ public record Verdict(Kind kind, String reason, List<String> next, List<String> 
         return new Verdict(kind, reason, List.of(), conditions);
     }
 
-    /** The same, with a further clause in its reason. */
+    /** A copy with a further clause in its reason. */
     Verdict explained(String clause) {
         return new Verdict(kind, reason + "; " + clause, next, conditions);
     }

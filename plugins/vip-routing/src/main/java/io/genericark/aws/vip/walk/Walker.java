@@ -60,7 +60,7 @@ final class Walker {
     }
 
     record Ended(List<Hop> hops, Verdict verdict, Inspection inspection) {
-        /** After one more check of the same packet. */
+        /** A copy whose verdict includes one more check of the same packet. */
         Ended and(Verdict check) {
             return new Ended(hops, verdict.and(check), inspection);
         }
@@ -100,7 +100,7 @@ final class Walker {
         return enter(subnet, Trail.START);
     }
 
-    /** From where an attachment hands packets to a transit gateway. */
+    /** Follows a packet from where an attachment hands it to a transit gateway. */
     Ended from(TgwId tgw, AttachmentId attachment) {
         return arrive(tgw, attachment, Optional.empty(), Trail.START);
     }

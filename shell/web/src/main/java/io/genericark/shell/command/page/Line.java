@@ -47,7 +47,7 @@ record Line(List<String> command, List<String> arguments, List<String> options, 
                 : join(join(command, arguments), options);
     }
 
-    /** As it is typed, but without passwords. */
+    /** The command line as a user would type it, but without passwords. */
     String shown() {
         var written = new WrittenCommand("ark");
         words().stream().map(Line::withoutPassword).forEach(written::word);

@@ -73,7 +73,7 @@ public final class ServedPage implements WebPage {
         }
     }
 
-    /** Until this process is stopped. */
+    /** Publishes the page's address, and blocks until this process is stopped. */
     private static void publish(Ark ark, URI page) throws InterruptedException {
         try (var _ = ServiceAddress.publish(ark.node().socket(), page)) {
             ark.tell("serving {}. Each user gets a link with: ark ui --link", page);
