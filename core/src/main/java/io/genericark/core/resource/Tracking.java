@@ -75,6 +75,23 @@ public record Tracking(Processes processes, boolean hasReleaseSteps, Check check
                 || check == Check.REPLICATED;
     }
 
+    /**
+     * Whether a healthy answer of the check means that the resource has not stopped. The policy or the kit has declared that, or the check has
+     * once noticed a stop. Any other check may always pass, or may start the service itself.
+     */
+    public boolean isCheckTrusted(CheckAfterRemove policy) {
+        return mayProbe(policy)
+                && (isDecided(policy) || whenStopped == Answer.FAILED || whenStopped == Answer.UNANSWERED);
+    }
+
+    /**
+     * Whether a node that does not own the resource may call the check, and may take a healthy answer for a copy that runs there. A check that
+     * was healthy where the resource had not been started sees something that the nodes share, such as a DNS record.
+     */
+    public boolean findsLocalCopy(CheckAfterRemove policy) {
+        return isCheckTrusted(policy) && whenStopped != Answer.HEALTHY;
+    }
+
     /** Whether the check may be called for a service that should be stopped. */
     public boolean mayProbe(CheckAfterRemove policy) {
         return switch (check) {
