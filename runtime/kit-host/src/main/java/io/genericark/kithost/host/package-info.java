@@ -4,7 +4,7 @@
  *
  * <ul>
  *   <li>{@link io.genericark.kithost.host.Host}: one queue of actions per resource, timeouts, cancellation.
- *   <li>{@link io.genericark.kithost.host.ActionRun}: one action, which is also its kit's context.
+ *   <li>{@link io.genericark.kithost.host.ActionRun}: one action. {@link io.genericark.kithost.host.ActionContext} is what its kit sees of it.
  *   <li>{@link io.genericark.kithost.host.Rights}: lease and epochs, which every gate checks.
  *   <li>{@link io.genericark.kithost.host.Catalogue}: the available kits.
  *   <li>{@code WarmUps}: prepares the kits that resources use in the background, so that the first action is as fast as later ones.
