@@ -105,7 +105,7 @@ class TargetHealthTest {
         assertThat(receiving(group)).containsExactly(key(), other);
     }
 
-    /** By as many probes as it takes; the other targets are not probed meanwhile. */
+    /** Changes a target's health by as many probes as it takes; the other targets are not probed meanwhile. */
     private void turn(Target.Key target, io.genericark.awssim.world.elb.TargetHealth seen) {
         for (int i = 0; i < 2; i++) {
             aws.pass(Duration.ofSeconds(5));
@@ -167,7 +167,7 @@ class TargetHealthTest {
                 .isEmpty();
     }
 
-    /** Without the endpoint, which would begin to probe. */
+    /** Registers the target directly, because the endpoint would begin to probe it. */
     private void register(String group) {
         register(group, key());
     }

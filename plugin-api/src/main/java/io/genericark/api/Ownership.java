@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record Ownership(
         Optional<String> owner, Optional<String> lastOwner, Optional<Instant> lastOwnerLost, Cause cause) {
-    /** Outside of a cluster. */
+    /** The ownership of a resource outside of a cluster, where nothing is known about owners. */
     public static final Ownership UNKNOWN =
             new Ownership(Optional.empty(), Optional.empty(), Optional.empty(), Cause.START);
 

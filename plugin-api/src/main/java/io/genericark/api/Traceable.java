@@ -21,7 +21,7 @@ public interface Traceable {
         REACHES_THIS_NODE,
         /** The path ends at another owner of the VIP, such as another node's interface. */
         REACHES_ANOTHER,
-        /** Nowhere. */
+        /** The path leads nowhere. */
         LOST,
         /** Part of the path could not be read. */
         UNKNOWN

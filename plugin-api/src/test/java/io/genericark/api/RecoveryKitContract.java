@@ -57,7 +57,7 @@ public abstract class RecoveryKitContract {
         return false;
     }
 
-    /** After a set-up that was skipped or has failed, there may be no kit or resource, and no test has restored anything. */
+    /** Removes the resource if the test has begun. After a set-up that was skipped or has failed, there may be no kit or resource. */
     @AfterEach
     final void takeOutOfService() throws Exception {
         if (testHasBegun) {

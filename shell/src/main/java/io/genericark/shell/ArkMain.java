@@ -54,7 +54,7 @@ public final class ArkMain {
         return NodeCommandClient.run(Machine.console(), System.getenv(), words);
     }
 
-    /** Java's default. Unless it is named, the first socket opens every jar in search of another one. */
+    /** Names Java's default selector provider. Otherwise the first socket would open every jar in search of another one. */
     private static void nameSelectorProvider() {
         if ("Linux".equals(System.getProperty("os.name"))) {
             System.setProperty("java.nio.channels.spi.SelectorProvider", "sun.nio.ch.EPollSelectorProvider");

@@ -95,7 +95,7 @@ final class Machine {
         return answer;
     }
 
-    /** {@code stty} answers much faster than a terminal library starts. */
+    /** The terminal's width, from {@code stty}, which answers much faster than a terminal library starts. */
     private static int width() {
         try {
             var stty = new ProcessBuilder("stty", "size")

@@ -48,7 +48,10 @@ final class StandardOutput {
         return Exit.FAILED.code();
     }
 
-    /** Java gives only the text of the error, in the user's language. So this breaks a pipe of its own, and compares. */
+    /**
+     * Whether an error is a broken pipe. Java gives only its text, in the user's language, so this breaks a pipe of its
+     * own, and compares.
+     */
     private static boolean isBrokenPipe(IOException failed) {
         try {
             var pipe = Pipe.open();

@@ -29,7 +29,7 @@ import java.util.function.ToIntBiFunction;
  * as soon as it asks the user, waits, or needs anything that is costly for a node. So a command takes effect in one of the two, never in both.
  */
 final class TentativeRun implements Time {
-    /** The heap of a node is small. */
+    /** The most resources for which a node runs a command itself, because its heap is small. */
     static final int MOST_RESOURCES = 500;
 
     /** The most bytes of text in the state for which a node runs a command itself: the output may hold several copies of them. */

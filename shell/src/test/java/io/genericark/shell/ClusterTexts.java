@@ -95,7 +95,7 @@ final class ClusterTexts {
         return all(SOURCES.argument(REPORTING, DIAGNOSTIC, 0), SOURCES.argument(REPORTING, "new Diagnostic", 1));
     }
 
-    /** Their titles, reasons and advice, and the refusals of a node. */
+    /** The titles, reasons and advice of all diagnostics, and the refusals of a node. */
     static List<Text> diagnostics() {
         var files = REPORTING + "|/runtime/store/";
         return all(

@@ -92,7 +92,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     /** Where a client has allowed that. */
     final Set<NodeId> overwritten = ConcurrentHashMap.newKeySet();
 
-    /** Its effective configuration. */
+    /** The effective configuration that the fake node reports. */
     volatile String configuration = "ark.node.name = node-b";
     /** The checks that were begun on other nodes. */
     final Set<AdminRequest.ToNode> remoteChecks = ConcurrentHashMap.newKeySet();
@@ -142,7 +142,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
         commandsLeft = commands;
     }
 
-    /** Any next request gets this answer. */
+    /** Makes this the answer to the next request, whatever that is. */
     synchronized void answerNext(AdminReply reply) {
         nextAnswer = Optional.of(reply);
     }
@@ -303,7 +303,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
         };
     }
 
-    /** The result is there at the second request. */
+    /** Answers a check on another node: pending at the first request, and with the result at the second. */
     private AdminReply remotely(AdminRequest.ToNode request, AdminReply result) {
         if (silent.contains(request.node())) {
             return noAnswer(request.node());

@@ -30,7 +30,7 @@ class JapaneseExamplesTest extends WithWebService {
     private static final Pattern NOT_RUN = Pattern.compile(
             "(agent|demo|ui|init|support-bundle|kit (new|lint|run|test|docs|iam)|doctor --aws [^-]).*|resource create");
 
-    /** Its standard output is a log, a file for programs, or the commands of another tool. */
+    /** Matches the commands whose standard output is a log, a file for programs, or the commands of another tool. */
     private static final Pattern PRINTS_DATA = Pattern.compile("(logs|completion|cluster export|help pcs).*");
 
     private static final Pattern FILE = Pattern.compile(".*\\.(ark|backup|conf|jar|json|key|txt)");
@@ -136,7 +136,7 @@ class JapaneseExamplesTest extends WithWebService {
                 .isEmpty();
     }
 
-    /** Its questions, which are all answered with yes, its output and its errors. */
+    /** Runs a command, answers all its questions with yes, and returns those questions, its output and its errors. */
     private String shown(String command) {
         var questions = new StringBuilder();
         var person = Console.Person.answering(question -> {

@@ -15,7 +15,7 @@ class ResourceWizardTest extends WithWebService {
 
     private final List<String> asked = new ArrayList<>();
 
-    /** After the last answer, the operator types Ctrl-C. */
+    /** Runs the wizard with these answers. After the last one, the operator types Ctrl-C. */
     private Ran create(String... answers) {
         var left = new ArrayDeque<>(List.of(answers));
         Console.Person person = question -> {

@@ -67,7 +67,7 @@ public final class Samples {
     /** The name of a kit that a node finds when it reads its kits again. */
     static final String JUST_COPIED = "just-copied";
 
-    /** It can shut nodes down. */
+    /** The name of a sample kit that can shut nodes down. */
     static final String POWER_SWITCH = "power";
 
     /** A kit that is not in the list: made on demand, or just copied. */

@@ -155,7 +155,7 @@ final class SourceTexts {
         return required(found, files + " " + callee);
     }
 
-    /** After a rename, a check must not pass because it finds nothing. */
+    /** Fails if nothing was found: after a rename, a check must not pass for that reason. */
     private static <T> List<T> required(List<T> found, String what) {
         if (found.isEmpty()) {
             throw new IllegalArgumentException("not in the sources: " + what);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @org.junit.jupiter.api.Tag("ci")
 class SupportBundleTest {
-    /** One for each place where a user may put a secret. */
+    /** One secret for each place where a user may put one. */
     private static final List<String> SECRETS = List.of(
             "plain-parameter-1Qa",
             "client-secret-8Zz",

@@ -20,7 +20,7 @@ record Contest(
         Before before,
         Check check) {
 
-    /** As they are after {@link Before}. */
+    /** Supplies the settings that are in force after {@link Before} has run. */
     interface Settings {
         Map<String, String> now();
     }
@@ -33,7 +33,7 @@ record Contest(
         boolean leadsTo(int node);
     }
 
-    /** All of them on this stand-in. */
+    /** All contests, run against this stand-in. */
     static List<Contest> all(URI endpoint, AgentTopology topology, StandIn standIn) {
         return List.of(
                 routes(endpoint, topology.tables().subList(0, 1), standIn),

@@ -48,7 +48,7 @@ public final class CrossRegionTakeovers {
     private static final int WARMING_FAR = 25;
     private static final int WARMING_MANY = 1;
 
-    /** In each of five regions: 400 and 1,000 route tables in all. */
+    /** The table counts in each of five regions, which give 400 and 1,000 route tables in all. */
     private static final List<Tables> SIZES = List.of(new Tables(76, 4), new Tables(196, 4));
 
     private final Path directory;

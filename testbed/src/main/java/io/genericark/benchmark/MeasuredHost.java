@@ -50,7 +50,7 @@ final class MeasuredHost implements AutoCloseable {
         return run(kit, action, tag, Map.of());
     }
 
-    /** The same for a resource with parameters. */
+    /** Runs an action of a resource with parameters, and returns the nanoseconds from asking to the answer. */
     long run(String kit, KitAction action, String tag, Map<String, String> parameters)
             throws TrialHost.Lost, InterruptedException {
         ActionRequest request = new ActionRequest(++lastId, tag, "", kit, action, parameters, 1, 1, TIMEOUT_MILLIS);

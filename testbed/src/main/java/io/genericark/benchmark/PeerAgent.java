@@ -29,7 +29,7 @@ record PeerAgent(Path directory) {
      */
     record Start(long millis, long millisToLastWrite) {}
 
-    /** Blocks until it has ended. */
+    /** Runs an agent's start on a node, and blocks until it has ended. */
     Start start(int node, String agent, Map<String, String> settings) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("./agent.sh", String.valueOf(node + 1), agent, "start"));
         settings.forEach((name, value) -> command.add("OCF_RESKEY_" + name + "=" + value));

@@ -49,7 +49,7 @@ final class StandIn {
                 .build();
     }
 
-    /** The one that {@link #leadName} made last. */
+    /** The hosted zone that {@link #leadName} made last. */
     String zone() {
         return zone;
     }
@@ -82,7 +82,10 @@ final class StandIn {
                 .allMatch(topology.enis().get(node)::equals);
     }
 
-    /** In a new zone: moto's zones refuse to create in one batch what it has had before, which Route 53 does not. */
+    /**
+     * Points the name to a node, in a new zone: moto's zones refuse to create in one batch what they have had before, which
+     * Route 53 does not.
+     */
     void leadName(int node) {
         zone = route53.createHostedZone(
                         request -> request.name(ZONE_NAME).callerReference(Long.toString(System.nanoTime())))

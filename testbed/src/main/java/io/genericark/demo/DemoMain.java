@@ -66,7 +66,7 @@ public final class DemoMain implements Callable<Integer> {
 
     private DemoMain() {}
 
-    /** Runs it; the process ends with it. */
+    /** Runs the demo; the process ends with it. */
     public static void main(String[] args) {
         var own = args.length > 0 && args[0].equals("demo") ? Arrays.copyOfRange(args, 1, args.length) : args;
         System.exit(commandLine().execute(own));

@@ -235,7 +235,7 @@ final class Reader {
         return ran.screen();
     }
 
-    /** Without a name, the first one that runs. */
+    /** The named node; without a name, the first one that runs. */
     private SimulatedNode node(String named) {
         return named.isEmpty()
                 ? cluster().nodes().stream()

@@ -85,7 +85,7 @@ final class SimulatedCluster implements Time {
         return Objects.requireNonNull(pushed.get(name));
     }
 
-    /** Has something happen when this time has passed, even if a command is waiting then. */
+    /** Schedules an action for when this time has passed, even if a command is waiting then. */
     void in(long millis, Runnable action) {
         agenda.computeIfAbsent(nowMillis() + millis, _ -> new ArrayList<>()).add(action);
     }

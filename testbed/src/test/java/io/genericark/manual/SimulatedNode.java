@@ -76,7 +76,7 @@ final class SimulatedNode implements SimulatedChecks.Host {
         return scenario.process(id).orElseThrow();
     }
 
-    /** As far as this node has applied the log. */
+    /** The cluster's state as far as this node has applied the log. */
     @Override
     public ClusterState state() {
         return process().view().cluster();

@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Generates {@code commands.md} from the {@link Grammar} and {@code examples.txt}. */
 final class CommandsPage {
-    /** For the arguments that the help does not describe, by their label. */
+    /** Descriptions of the arguments that the help does not describe, by their label. */
     private static final Map<String, String> LABELS = Map.ofEntries(
             Map.entry("TAG", "the name of a resource"),
             Map.entry("NODE", "the name of a node"),

@@ -46,7 +46,7 @@ final class Grammar {
                 command.subcommands().values().stream().flatMap(below -> withSubcommands(below.getCommandSpec())));
     }
 
-    /** As it is typed, such as {@code ark node drain}. */
+    /** A command's name as it is typed, such as {@code ark node drain}. */
     static String name(CommandSpec command) {
         return command.parent() == null ? "ark " + command.name() : command.qualifiedName();
     }

@@ -48,7 +48,7 @@ final class KitsPage {
                 .replace(" --param ", " NODE/");
     }
 
-    /** Only the kit's name stays a heading, so that its anchor is stable. The version would change with every release. */
+    /** A kit's section. Only its name stays a heading, so that the anchor is stable: the version would change with every release. */
     private static String section(KitInfo kit) {
         var name = kit.descriptor().name();
         var guide = "kits/" + name + ".md";

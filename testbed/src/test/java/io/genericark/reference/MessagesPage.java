@@ -29,7 +29,7 @@ final class MessagesPage {
             同じメッセージが、イベントとしては情報、継続している問題としては警告になる場合があります。
             """;
 
-    /** By the first digit of the number. */
+    /** The areas of messages, by the first digit of their numbers. */
     private static final List<Area> AREAS = List.of(
             new Area("Nodes, quorum, network and store", "ノード、クォーラム、ネットワーク、ストア"),
             new Area("Services", "サービス"),

@@ -28,7 +28,7 @@ record ReferencePage(String file, String source, String body) {
                 "<!-- Generated from " + source + ". Do not edit. -->\n\n" + body.strip() + "\n");
     }
 
-    /** The same for any generated file. */
+    /** Asserts that a generated file has this text; with {@code -Dark.regenerate=true}, writes it first. */
     static void assertCurrent(Path path, String text) throws IOException {
         if (Boolean.getBoolean("ark.regenerate")) {
             Files.writeString(path, text);

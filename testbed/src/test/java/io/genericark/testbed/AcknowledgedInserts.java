@@ -62,7 +62,7 @@ final class AcknowledgedInserts {
         return gap;
     }
 
-    /** Until some more were acknowledged. */
+    /** Waits until some more inserts have been acknowledged. */
     void awaitMore() {
         var before = acknowledged.size();
         eventually().until(() -> acknowledged.size() >= before + 5);

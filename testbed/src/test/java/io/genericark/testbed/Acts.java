@@ -80,7 +80,7 @@ final class Acts {
                 .toList();
     }
 
-    /** From now on, what this run did after another one had begun is known and judged already. */
+    /** Stops counting as a fault what this run did after another one had begun, because the test has judged that already. */
     void excuse(Run run) {
         excused.add(run);
     }

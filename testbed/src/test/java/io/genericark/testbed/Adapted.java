@@ -76,7 +76,7 @@ final class Adapted implements AutoCloseable {
                         + " && ip addr add " + OWN_ADDRESS + " dev left");
     }
 
-    /** Of this JVM and node alone. */
+    /** The name of a network namespace that only this JVM and node use. */
     private static String namespace(TestNode node) {
         return "ark-" + ProcessHandle.current().pid() + "-" + node.id();
     }

@@ -62,7 +62,7 @@ class AdaptersIT {
         }
     }
 
-    /** Through the command line, which asks the node what kits that are made on demand take. */
+    /** Creates the resources through the command line, which asks the node for the parameters of kits that are made on demand. */
     private static void create(TestCluster cluster, Adapted adapted) throws Exception {
         var node = cluster.node(A);
         assertThat(node.ark("kit", "show", "ocf:heartbeat:IPaddr2"))

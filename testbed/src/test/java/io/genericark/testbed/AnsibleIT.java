@@ -64,7 +64,7 @@ class AnsibleIT {
         return said.text();
     }
 
-    /** Of node-a and node-b. */
+    /** The numbers of changes in Ansible's recap, for node-a and node-b. */
     private static List<Integer> changes(String output) {
         return CHANGES.matcher(output)
                 .results()

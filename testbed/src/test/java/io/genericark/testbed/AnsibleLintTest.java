@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("ci")
 class AnsibleLintTest {
-    /** In a copy, because ansible-lint takes a checkout for the project, and leaves a cache in it. */
+    /** Lints a copy, because ansible-lint takes a checkout for the project, and leaves a cache in it. */
     private static final String LINT = """
             cp -r "$0" "$1/ansible"
             cd "$1/ansible"

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class AnsweringService implements AutoCloseable {
     static final String KIT = "answering";
-    /** In place of a name when nobody answers. */
+    /** Stands in place of a node's name when no node answers. */
     static final String NOBODY = "nobody";
 
     private static final int EVERY_MILLIS = 20;

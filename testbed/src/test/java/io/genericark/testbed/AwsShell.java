@@ -12,7 +12,7 @@ import java.util.Map;
 /** Runs commands of the {@code aws} program in bash, against one simulated AWS and nothing else. */
 record AwsShell(URI endpoint, Path directory) {
 
-    /** Older versions, such as that of Debian 12, ignore the variable and would call AWS. */
+    /** Passes the endpoint to the AWS CLI explicitly. Older versions, such as that of Debian 12, ignore the variable and would call AWS. */
     static final String WITH_ENDPOINT = "aws() { command aws --endpoint-url \"$AWS_ENDPOINT_URL\" \"$@\"; }\n";
 
     /** Returns the standard output. Fails at the first command that does. */

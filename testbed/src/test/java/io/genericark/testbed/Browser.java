@@ -77,7 +77,7 @@ final class Browser implements AutoCloseable {
                 selector));
     }
 
-    /** Waits until they have all these parts, in this order. */
+    /** Waits until the selected elements have all these parts, in this order. */
     void sees(String selector, String... parts) {
         await().atMost(Waiting.GENEROUS)
                 .untilAsserted(() -> assertThat(text(selector)).as(selector).containsSubsequence(parts));
@@ -163,7 +163,10 @@ final class Browser implements AutoCloseable {
         resize(windowWidth, windowHeight);
     }
 
-    /** In {@code target/screenshots}; with {@code -Dark.regenerate=true}, in {@code docs/images} if the manual shows it. */
+    /**
+     * Where a screenshot goes: {@code target/screenshots}, or with {@code -Dark.regenerate=true}, {@code docs/images} if
+     * the manual shows it.
+     */
     static Path picture(String name) throws IOException {
         var root = Path.of(Objects.requireNonNull(System.getProperty("ark.root")));
         var file = "page-" + name + ".png";

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each node has a wall clock of its own, by libfaketime. The machine's clock is never set. */
 @Tag("long")
 class ClockStepIT {
-    /** Also the time for an answer, which a busy machine must not miss. */
+    /** A slow timing, because the heartbeat interval is also the time for an answer, which a busy machine must not miss. */
     private static final String TIMING = "ark.timing { heartbeat = 2 s, lease = 10 s }\n";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -52,7 +52,7 @@ final class ConfigurationWriter {
         thread.join();
     }
 
-    /** After {@link #awaitEnd}: each change that was acknowledged is there. */
+    /** Asserts that each acknowledged change is there. Call it after {@link #awaitEnd}. */
     void assertKept(Map<Tag, Resource> resources) {
         assertThat(possible).allSatisfy((tag, states) -> {
             var resource = resources.get(tag);

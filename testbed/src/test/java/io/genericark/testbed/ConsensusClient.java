@@ -48,7 +48,7 @@ final class ConsensusClient implements AutoCloseable {
                 .build();
     }
 
-    /** By default a request may take 3 s, which is too short for a busy machine. */
+    /** Client properties with a long timeout: the default of 3 s is too short for a busy machine. */
     private static RaftProperties patient() {
         var properties = new RaftProperties();
         RaftClientConfigKeys.Rpc.setRequestTimeout(properties, TimeDuration.valueOf(1, TimeUnit.MINUTES));

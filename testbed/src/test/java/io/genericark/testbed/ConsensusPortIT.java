@@ -75,7 +75,7 @@ class ConsensusPortIT {
         assertThat(cluster.words()).isEqualTo(actedBefore);
     }
 
-    /** As an operator does it: one node after the other, and on to the next step when the status has no more to say. */
+    /** Replaces the key file as an operator does: on one node after the other, until the status has no more to say. */
     private static void onEachNode(TestCluster cluster, String keyFile, String taken) throws IOException {
         var first = cluster.nodes().getFirst();
         for (var node : cluster.nodes()) {

@@ -151,7 +151,7 @@ class CopiesAndClonesIT {
         awaitAnswer(out, "status", "NO QUORUM");
     }
 
-    /** As the status advises. */
+    /** Brings a diverged node back as the status advises. */
     private void comeBack(TestNode node) throws IOException {
         awaitAnswer(node, "cluster export --stale", "resource create " + LATE);
         node.process().destroy();

@@ -65,12 +65,15 @@ class DailyCommandsIT {
         return said.text();
     }
 
-    /** For what a busy machine may fail to find out at the first attempt, and what is reported in the background. */
+    /**
+     * Repeats a command until it gives this result: a busy machine may fail at the first attempt, and some things are
+     * reported in the background.
+     */
     private void soon(String line, int code, String... parts) {
         eventually(() -> ark(line, code, parts));
     }
 
-    /** Whatever its exit code: on a busy machine, nodes warn of that. */
+    /** The output of the status, whatever its exit code: on a busy machine, nodes warn of that. */
     private String status() {
         return cluster.ask(C, "ark status").text();
     }

@@ -49,10 +49,10 @@ abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends Database
 
     abstract ReplicationPolicy asynchronous();
 
-    /** More than {@link #asynchronous} allows to lose, on node-a. */
+    /** Writes more on node-a than {@link #asynchronous} allows to lose. */
     abstract void writeMoreThanMayBeLost() throws Exception;
 
-    /** Of positions. */
+    /** The unit in which this database counts positions. */
     abstract String unit();
 
     abstract long serverProcess(NodeId node) throws IOException;

@@ -36,15 +36,15 @@ interface DatabaseServers extends AutoCloseable {
     /** Takes a backup that nothing restores. */
     void backUp(NodeId node) throws IOException, InterruptedException;
 
-    /** Until the result is closed, a standby receives and does not apply. */
+    /** Makes a standby receive writes without applying them, until the result is closed. */
     AutoCloseable holdReplay(NodeId node) throws IOException, InterruptedException;
 
-    /** Empty if the server does not run. */
+    /** The process ids of a node's server; empty if it does not run. */
     List<Long> processes(NodeId node) throws IOException;
 
     void kill(NodeId node) throws IOException;
 
-    /** As the server has written it. */
+    /** The log of a node's server, as the server has written it. */
     String log(NodeId node);
 
     @Override

@@ -18,7 +18,7 @@ interface DatabaseSite extends AutoCloseable {
     /** Creates tables with every type of column, unless they exist, and changes their rows. Called before each fault. */
     void writeEveryType(NodeId primary, int round) throws IOException, InterruptedException;
 
-    /** By table or sequence. Equal on all copies once nothing writes. */
+    /** A checksum for each table or sequence. They are equal on all copies once nothing writes. */
     Map<String, String> checksums(NodeId node) throws IOException, InterruptedException;
 
     @Override

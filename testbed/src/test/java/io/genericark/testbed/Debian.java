@@ -45,7 +45,7 @@ final class Debian {
         }
     }
 
-    /** Its output; an exception when it fails. */
+    /** Runs a command and returns its output; throws when it fails. */
     static String must(List<String> argv) throws IOException, InterruptedException {
         var said = run(60, argv);
         if (!said.ok) {

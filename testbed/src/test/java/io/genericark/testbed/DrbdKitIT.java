@@ -44,7 +44,7 @@ class DrbdKitIT {
             exec "/drbd/$1" -t "$ARK_TAG" -i "$ARK_TAG"
             """;
 
-    /** Accepts unless the test has taken the cluster away. */
+    /** A stand-in for {@code ark} that accepts every command, unless the test has taken the cluster away. */
     private static final String ARK = """
             #!/bin/sh
             echo "$*" >>/tmp/asked

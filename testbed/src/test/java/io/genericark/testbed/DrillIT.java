@@ -122,7 +122,10 @@ class DrillIT {
         cluster.awaitService();
     }
 
-    /** On a busy machine a preflight may time out, and the node would repeat it only after minutes. */
+    /**
+     * Whether a drill would find nothing degraded. It repeats failed preflights: on a busy machine one may time out, and
+     * the node would retry only after minutes.
+     */
     private boolean isSound() {
         var state = state(A).orElseThrow();
         state.preflights().problems().values().stream()

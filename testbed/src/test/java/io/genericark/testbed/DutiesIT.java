@@ -28,7 +28,7 @@ import org.openqa.selenium.Keys;
 class DutiesIT {
     private static final String MARKUP = "<img src=x> it's $HOME";
 
-    /** The capability lets the operator read the build wherever it is. It opens no socket. */
+    /** Runs a command as an operator, with a capability to read the build wherever it is. That opens no socket. */
     private static final List<String> OPERATOR = List.of(
             "setpriv",
             "--reuid=nobody",

@@ -77,7 +77,7 @@ final class EarlierBuild {
                 .collect(Collectors.joining(":", "", ":" + libraries));
     }
 
-    /** Of the distribution, or of this test; without this project's own jars and classes. */
+    /** The libraries of the distribution, or of this test, without this project's own jars and classes. */
     private static String libraries() throws IOException {
         var distribution = TestNode.distribution();
         if (distribution.isEmpty()) {

@@ -182,7 +182,7 @@ final class EscapingService {
         }
     }
 
-    /** Once all nodes have ended. */
+    /** Removes what the service has left. Call it once all nodes have ended. */
     void removeAll(ScriptCluster cluster) throws IOException, InterruptedException {
         for (var node : ScriptCluster.NODES) {
             Debian.must(List.of(cluster.node(node).systemctl().toString(), "stop", "--", UNIT));

@@ -121,7 +121,7 @@ class EscapingServiceIT {
         loss.end(owner, cluster);
     }
 
-    /** Once it is in service somewhere. */
+    /** Waits until the unit is in service somewhere, and returns its owner. */
     private NodeId owner() {
         eventually().until(() -> {
             var state = cluster.anyNode().snapshot().state();

@@ -156,7 +156,7 @@ class FailedReleaseIT {
                 .toList();
     }
 
-    /** Nothing was decided about it since it was placed, and no node was lost or restarted. */
+    /** Asserts that nothing was decided about the bystander since it was placed, and that no node was lost or restarted. */
     private static void assertBystanderRanOn() {
         eventually().until(() -> cluster.anyNode().snapshot().node().leaseLeftMillis() > 0);
         assertThat(here(BYSTANDER, "node-a")).exists();

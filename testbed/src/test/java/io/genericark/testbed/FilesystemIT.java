@@ -154,7 +154,10 @@ class FilesystemIT {
         blocks(guard::destroyForcibly, "node-a could not release data");
     }
 
-    /** Nothing can remove a locked copy of the mount, if there is a file under the mount point. */
+    /**
+     * Asserts that a locked copy of the mount blocks the failover. Nothing can remove such a copy if there is a file under
+     * the mount point.
+     */
     private void blocks(Runnable fault, String problem) throws Exception {
         var hidden = Files.createFile(directory(A).resolve("hidden"));
         var process = DiskHolder.USER_NAMESPACE.start(machine(A), directory(A), root);

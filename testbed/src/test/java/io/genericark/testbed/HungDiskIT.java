@@ -35,7 +35,7 @@ class HungDiskIT {
         withDiskOf(A, new TestCluster(root), HungDiskIT::isTakenOver);
     }
 
-    /** It is also the leader of the log, which moves to the node without services. */
+    /** The standby is also the leader of the log, because that role moves to the node without services. */
     @Test
     void aStandbyWhoseDiskHangsIsNamedAndBlocksNoDecision(@TempDir Path root) throws Throwable {
         withDiskOf(B, twoNodes(root), (cluster, disk) -> {

@@ -64,7 +64,7 @@ class InitIT {
         return words.toArray(String[]::new);
     }
 
-    /** Only this JVM uses it. */
+    /** A loopback address for a node that only this JVM uses. */
     private static String address(int node) {
         var ofTests = TestCluster.address(ProcessHandle.current().pid()).split("\\.", 3);
         return "127." + (Integer.parseInt(ofTests[1]) + 64 * node) + "." + ofTests[2];

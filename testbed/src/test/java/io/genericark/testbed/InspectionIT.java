@@ -142,7 +142,10 @@ class InspectionIT {
         }
     }
 
-    /** The table would also name a file that is refused, as when a busy node's first attempt to load it times out. */
+    /**
+     * Whether a node lists the kit by name. The table would also name a refused file, as when a busy node's first attempt
+     * to load it times out.
+     */
     private static boolean hasKit(TestNode node, String name) {
         return node.ark("kit", "list", "-o", "name").lines().anyMatch(name::equals);
     }

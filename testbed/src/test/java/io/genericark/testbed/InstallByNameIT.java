@@ -21,7 +21,7 @@ class InstallByNameIT {
 
     private static final int PUBLISH_SECONDS = 600;
 
-    /** In the directory $1, for the packages that match $2. */
+    /** Publishes the packages that match $2 as repositories in the directory $1. */
     private static final String PUBLISH = """
         cd "$1"
         mkdir -m 700 keys && mkdir packages && export GNUPGHOME=$PWD/keys
@@ -73,7 +73,7 @@ class InstallByNameIT {
         assertFailover();
     }
 
-    /** As on arm64, where apt does not see the other package. */
+    /** This is the situation on arm64, where apt does not see the other package. */
     @Test
     void thePackageWithoutJavaIsInstalledByTheSameNameAndSurvivesAnUpdateOfJava() throws Exception {
         boot("*_all.deb");
@@ -116,7 +116,7 @@ class InstallByNameIT {
         cluster.onAll("rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*\n" + addRepository);
     }
 
-    /** Without the script that makes class-data archives, so that there are none. */
+    /** Installs the cluster, with the script that makes class-data archives disabled, so that there are none. */
     private void install() throws Exception {
         cluster.onAll("apt-get install -y generic-ark </dev/null\nchmod -x /opt/ark/make-archives");
         cluster.on("node-a", InstalledCluster.commandsForThreeNodes());

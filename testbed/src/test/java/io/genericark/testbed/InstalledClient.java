@@ -10,7 +10,7 @@ import java.util.List;
 
 /** A copy of the launcher, called through a link, with a Java that records its start. Runs one command at a time. */
 final class InstalledClient {
-    /** With a terminal, all output is in {@code out}. */
+    /** The result of a command. With a terminal, all output is in {@code out}. */
     record Result(int code, String out, String err) {}
 
     /** @param prefix what {@code env} gets before the command: variables, and perhaps a program that runs it */
@@ -22,7 +22,7 @@ final class InstalledClient {
 
     private final Path home;
 
-    /** @param files those of the checkout */
+    /** @param files files of the checkout to install */
     InstalledClient(Path home, String... files) throws IOException {
         this.home = home;
         var dist = TestNode.distribution().orElseThrow();

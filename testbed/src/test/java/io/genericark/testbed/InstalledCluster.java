@@ -91,7 +91,7 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
         return machines().paste(node, commands);
     }
 
-    /** The same on all machines at the same time. */
+    /** Runs commands on all machines at the same time, and returns their output. */
     String onAll(String commands) throws InterruptedException, ExecutionException {
         var runs = nodes.stream()
                 .<Callable<String>>map(node -> () -> on(node, commands))
@@ -148,7 +148,10 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
                         .hasSameSizeAs(nodes));
     }
 
-    /** Until the node has made its last class-data archive. That is the large one of the kit-host, because the kit of the address is a jar. */
+    /**
+     * Waits until the node has made its last class-data archive. That is the large one of the kit-host, because the kit of
+     * the address is a jar.
+     */
     void awaitArchives(String node) {
         eventually()
                 .atMost(Duration.ofMinutes(15))

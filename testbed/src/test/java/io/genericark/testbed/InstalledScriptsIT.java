@@ -170,7 +170,7 @@ class InstalledScriptsIT {
                 .toList();
     }
 
-    /** The node has created the directory. */
+    /** The path of a script in the node's scripts directory, which the node has created. */
     private static Path script(TestNode node, String name) {
         return node.home().resolve("var/scripts").resolve(name);
     }

@@ -72,7 +72,7 @@ class IpAddressIT {
                 .doesNotContain("10.91.0.7");
     }
 
-    /** As the launcher starts it, but inside. */
+    /** Runs ark as the launcher starts it, but inside the network namespace. */
     private static Debian.Said arkInside(String... arguments) throws IOException, InterruptedException {
         var dist = TestNode.distribution().orElseThrow();
         var argv = new ArrayList<>(List.of(

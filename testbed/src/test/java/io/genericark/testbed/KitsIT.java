@@ -91,7 +91,7 @@ class KitsIT {
         return cluster.node(node).home().resolve("scripts").resolve(name);
     }
 
-    /** As the cluster's state has it, for the incarnation that runs now. */
+    /** A kit's hash as the cluster's state has it for the node's current incarnation. */
     private static Optional<String> hash(TestCluster cluster, NodeId node, String kit) throws IOException {
         var state = cluster.node(C).snapshot().state();
         var known = state.nodes().get(node);

@@ -25,7 +25,7 @@ final class MachineClient {
                 output);
     }
 
-    /** Those since the last {@link #forget}. */
+    /** The answers since the last {@link #forget}. */
     Answers answers() throws IOException {
         var text = Files.readString(output);
         var complete = text.substring(0, text.lastIndexOf('\n') + 1);

@@ -65,7 +65,7 @@ final class Machines implements AutoCloseable {
         tell("emulate " + name);
     }
 
-    /** As its administrator shuts it down. */
+    /** Shuts a machine down as its administrator would. */
     void off(String name) throws IOException {
         tell("off " + name);
     }

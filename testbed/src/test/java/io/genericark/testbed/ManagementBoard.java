@@ -97,7 +97,7 @@ final class ManagementBoard implements AutoCloseable {
         return address.getPort();
     }
 
-    /** Its machine is what this node runs now. */
+    /** Makes the processes that this node runs now the machine that the board powers. */
     void powers(TestNode node) throws IOException {
         Files.writeString(directory.resolve("mark"), "ARK_GUARD=" + node.mark());
         Files.write(
@@ -105,12 +105,12 @@ final class ManagementBoard implements AutoCloseable {
                 node.marked().stream().map(String::valueOf).toList());
     }
 
-    /** Makes it report 1 for on or 0 for off, and changes nothing else. */
+    /** Makes the board report 1 for on or 0 for off, and changes nothing else. */
     void showPower(int state) throws IOException {
         Files.writeString(directory.resolve("power"), state + "\n");
     }
 
-    /** What it was told to do: {@code off} or {@code on}. */
+    /** What the board was told to do: {@code off} or {@code on}. */
     List<String> switched() throws IOException {
         return Files.readAllLines(directory.resolve("switched"));
     }

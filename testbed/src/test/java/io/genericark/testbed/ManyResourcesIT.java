@@ -209,7 +209,7 @@ class ManyResourcesIT {
         return root.resolve("broken-" + tag);
     }
 
-    /** Without checks, which would keep a small machine busy. */
+    /** Writes the kits. They have no checks, which would keep a small machine busy. */
     private Path kits() throws IOException {
         var kits = root.resolve("kits");
         for (var name : List.of("application", "volume")) {

@@ -35,7 +35,7 @@ class MariadbAndRedisGuidesIT {
     private static final Tag CACHE = new Tag("cache");
     private static final String POINT_IN_TIME = "2026-05-04 09:30:00";
 
-    /** The machines have neither a network for apt nor systemd. */
+    /** Shell functions that stand in for apt-get and systemctl: the machines have neither a network for apt nor systemd. */
     private static final String STAND_INS = """
             apt-get() { shift; dpkg --status "$@" > /dev/null; }
             systemctl() { [ "$*" = 'disable --now mariadb' ]; }
@@ -174,7 +174,7 @@ class MariadbAndRedisGuidesIT {
         }
     }
 
-    /** A block's commands for the shell come before those of ark. */
+    /** Runs a block of the guide, in which the commands for the shell come before those of ark. */
     private void run(NodeId node, String block) throws Exception {
         var parts = block.replace("\\\n", "").split("(?m)^(?=ark )", 2);
         var beginsWithArk = block.startsWith("ark ");
@@ -242,7 +242,7 @@ class MariadbAndRedisGuidesIT {
         return Debian.must(argv);
     }
 
-    /** The mounts are those of the node's own namespace. The last lines do what Debian's packages do. */
+    /** The script that sets up a node's machine, with mounts in the node's own namespace. The last lines do what Debian's packages do. */
     private static String machine(Path mounts) {
         return """
             mkdir /run/layers; mount -t tmpfs tmpfs /run/layers; cd /run/layers; mkdir etc etc.work lib lib.work

@@ -66,7 +66,7 @@ final class MariadbServers implements DatabaseServers {
         return home(node).resolve("my.cnf");
     }
 
-    /** Of the kit, on this node. */
+    /** The kit's parameters on this node. */
     Map<String, String> parameters(NodeId node) {
         return Map.of(
                 "data-directory", data(node).toString(),
@@ -106,7 +106,7 @@ final class MariadbServers implements DatabaseServers {
                 "--skip-test-db"));
     }
 
-    /** The client has its own account, because root may write to a replica. */
+    /** Creates the test table and an account for the client, which must not be root because root may write to a replica. */
     @Override
     public void createTable(NodeId primary) throws IOException, InterruptedException {
         must(primary, """
@@ -114,7 +114,7 @@ final class MariadbServers implements DatabaseServers {
                 create user shop@localhost identified by 'Shop-2027'; grant insert on shop.* to shop@localhost""");
     }
 
-    /** After a failure, the next insert goes to the next server. */
+    /** Inserts a row, and returns whether that was acknowledged. After a failure, the next insert goes to the next server. */
     @Override
     public boolean insert(int number) throws IOException, InterruptedException {
         var node = nodes.get(failedInserts % nodes.size());
@@ -170,7 +170,7 @@ final class MariadbServers implements DatabaseServers {
         return () -> session.destroyForcibly().waitFor();
     }
 
-    /** By their own account: a primary keeps the connection of a dead replica for minutes. */
+    /** Whether the standbys themselves say that they stream: a primary keeps the connection of a dead replica for minutes. */
     @Override
     public boolean isStreaming(NodeId primary, Set<NodeId> standbys) throws IOException, InterruptedException {
         for (var node : standbys) {

@@ -32,7 +32,7 @@ final class MariadbSite implements DatabaseSite {
         this.servers = servers;
     }
 
-    /** The policies are in the option files. */
+    /** Creates the account for reports; the rest of the hardening is in the option files. */
     @Override
     public void harden(NodeId primary) throws IOException, InterruptedException {
         servers.must(

@@ -57,7 +57,7 @@ final class MisbehavingKits implements AutoCloseable {
             case $ARK_TAG in
             @MISDEEDS@esac
             """;
-    /** Its daemon is told from everything else on this machine by its command line. */
+    /** A script that leaves a daemon behind, whose command line tells it from everything else on this machine. */
     private static final String FORK = """
             #!/bin/sh
             setsid sh -c 'echo $$ >> @DIR@/$ARK_TAG.daemons; exec sleep 61234' &
@@ -102,7 +102,7 @@ final class MisbehavingKits implements AutoCloseable {
         Files.writeString(file, filled(template, misdeeds(language, misdeed)));
     }
 
-    /** All that is done in it, each in this form: its tag, its tag as a name, what it does. */
+    /** All misdeeds of a language, each formatted with its tag, its tag as an identifier, and its code. */
     private static String misdeeds(Language language, String form) {
         return Stream.of(Misdeed.values())
                 .filter(misdeed -> misdeed.language() == language)
@@ -189,7 +189,7 @@ final class MisbehavingKits implements AutoCloseable {
         eventually().until(() -> node.submit(new Command.Restore(tag, node.id())) instanceof SubmitResult.Accepted);
     }
 
-    /** In service, each on its node, and nothing to say about them. */
+    /** Waits until each resource is in service on its node, without a warning. */
     void awaitInService() {
         eventually().untilAsserted(() -> {
             var state = cluster.node(TestCluster.C).snapshot().state();
@@ -245,7 +245,7 @@ final class MisbehavingKits implements AutoCloseable {
                 : events.stream().anyMatch(misdeed::isToldBy);
     }
 
-    /** Nothing that a check has forked is left. */
+    /** Waits until nothing that a check has forked is left. */
     void awaitDaemonsEnded() {
         for (var misdeed : Misdeed.values()) {
             var pids = new TextFile(daemons(misdeed));

@@ -42,7 +42,7 @@ enum Misdeed {
     SHELL_FLOODS(Language.EXECUTABLE, "exec cat /dev/zero", "wrote too much output"),
     SHELL_IGNORES_TERM(Language.EXECUTABLE, "trap '' TERM; while :; do sleep 1; done"),
     SHELL_FORKS(Language.EXECUTABLE, "exec '@FORK@'", Verdict.HEALTHY, ""),
-    /** No contained mistake: this is how a program says that its resource has failed. */
+    /** Not a mistake to contain: this is how a program says that its resource has failed. */
     SHELL_EXITS(Language.EXECUTABLE, "exit 3", Verdict.FAILED, "exit code 3");
 
     /** What such a check is worth. */
@@ -88,7 +88,7 @@ enum Misdeed {
     private final Verdict verdict;
     private final String told;
 
-    /** One that does not end by itself. */
+    /** Creates a misdeed that does not end by itself. */
     Misdeed(Language language, String body) {
         this(language, body, Verdict.UNANSWERED, Misdeed.OVERTIME);
     }
@@ -112,7 +112,7 @@ enum Misdeed {
         return language.node;
     }
 
-    /** Its program; {@code @FORK@} stands for a command that leaves a daemon behind. */
+    /** The misdeed's code; {@code @FORK@} stands for a command that leaves a daemon behind. */
     String body() {
         return body;
     }

@@ -25,7 +25,7 @@ final class NamespaceCluster implements AutoCloseable {
     static final String CLIENT = "10.0.0.2";
     private static final String IP = "/usr/sbin/ip";
 
-    /** Process 1 is the shell, because it collects the orphans. */
+    /** Boots a machine. The shell stays process 1, because it collects the orphans. */
     private static final String BOOT = "mount --bind \"$0/srv\" /srv && mount --bind \"$0/run\" /run && \"$@\"; exit";
 
     private final String name = "ark-guide-" + ProcessHandle.current().pid();
@@ -121,7 +121,7 @@ final class NamespaceCluster implements AutoCloseable {
         return Path.of(root.resolve("machine-" + id) + path);
     }
 
-    /** The same command on the client's machine. */
+    /** Wraps a command so that it runs on the client's machine. */
     List<String> onClient(String... command) {
         var all = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + name));
         all.addAll(List.of(command));
@@ -141,7 +141,7 @@ final class NamespaceCluster implements AutoCloseable {
         }
     }
 
-    /** Its link goes down, and all of its processes end at once. */
+    /** Powers a node off: its link goes down, and all of its processes end at once. */
     void powerOff(NodeId id) throws IOException, InterruptedException {
         ip(name, "link set " + id + " down");
         node(id).kill();

@@ -153,7 +153,7 @@ class NginxIT {
         }
     }
 
-    /** After the nodes, which would recover it. */
+    /** Kills every nginx. That must come after the nodes have ended, which would recover it. */
     @AfterEach
     void endAll() {
         for (var node : ScriptCluster.NODES) {

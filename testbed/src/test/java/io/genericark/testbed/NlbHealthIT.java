@@ -130,7 +130,7 @@ class NlbHealthIT {
         assertThat(node.snapshot().state().placementOf(PROBE).owner()).isEqualTo(A);
     }
 
-    /** With all its threads, so that it holds no port any more. */
+    /** Waits until a process is gone with all its threads, so that it holds no port any more. */
     private static void awaitGone(long pid) {
         eventually().until(() -> Files.notExists(Path.of("/proc", Long.toString(pid))));
     }

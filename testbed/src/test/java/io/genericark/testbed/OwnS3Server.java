@@ -14,7 +14,7 @@ import java.util.UUID;
 
 /** An S3 server that compares {@code If-Match} with the ETag without its quotes, and has a bucket for each further fault. */
 final class OwnS3Server implements AutoCloseable {
-    /** Has no other fault. */
+    /** The bucket that has no further fault. */
     static final String WORKING = "working";
 
     /** Refuses every replacement of an object. */
@@ -39,7 +39,7 @@ final class OwnS3Server implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** All of them lead to this server. */
+    /** The AWS variables of a node, whose endpoints all lead to this server. */
     Map<String, String> awsVariables(NodeId node) {
         return Map.of(
                 "AWS_ENDPOINT_URL", endpoint(),

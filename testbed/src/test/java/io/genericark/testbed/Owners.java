@@ -28,7 +28,7 @@ final class Owners implements AutoCloseable {
     private final Thread watcher = Thread.ofPlatform().name("owners").daemon().unstarted(this::watch);
     private volatile boolean closed;
 
-    /** Several nodes act, at this time of CLOCK_BOOTTIME. */
+    /** Several nodes were seen to act at once, at this time of CLOCK_BOOTTIME. */
     record Overlap(long bootNanos, Map<Long, String> nodesByProcess) {}
 
     private Owners(String tag) {

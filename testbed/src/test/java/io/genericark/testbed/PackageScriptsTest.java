@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PackageScriptsTest {
     private static final Path PACKAGES = Path.of(Objects.requireNonNull(System.getProperty("ark.root")), "packages");
 
-    /** As every version since 0.2.0 begins it. */
+    /** Prints a quorum document that begins as it does in every version since 0.2.0. */
     private static final String ANSWER =
             "echo '{\"format\":\"ark.quorum/1\",\"cluster\":\"shop\",\"node\":\"node-a\",\"quorum\":\"%1$s\",\"voting\":{\"quorum\":\"%1$s\"}}'";
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("packages")
 class PackageUpgradeIT {
-    /** In the spellings that every release knows. */
+    /** Defines the service, in the spellings that every release knows. */
     private static final String SERVICE = """
             mkdir -p /var/lib/ark/scripts && cp -r ~/ark-try/scripts/hello /var/lib/ark/scripts/
             ark kit push hello

@@ -153,7 +153,7 @@ class PageIT {
         browser.sees("[data-resource=note]", "maintenance");
     }
 
-    /** With {@code ark ui} itself: the demo's page stays with the majority. */
+    /** Views a node without quorum through {@code ark ui} itself, because the demo's page stays with the majority. */
     private static void viewsANodeWithoutQuorum(DemoCluster cluster, Installation installation, Browser browser)
             throws IOException {
         var command = installation.command(

@@ -58,7 +58,7 @@ final class PostgresServers implements DatabaseServers {
                 """.replace("@DATA@", data(node).toString()).replace("@ROOT@", root.toString()));
     }
 
-    /** Until {@link #showArchive}, no server can read the archive. */
+    /** Hides the archive from all servers until {@link #showArchive}. */
     void hideArchive() throws IOException {
         Files.deleteIfExists(root.resolve("restore"));
     }
@@ -127,7 +127,7 @@ final class PostgresServers implements DatabaseServers {
         return Objects.requireNonNull(ports.get(node));
     }
 
-    /** As the kit wants them. */
+    /** The servers' addresses, as the kit's parameter takes them. */
     String members() {
         return ports.entrySet().stream()
                 .map(each -> each.getKey() + "=127.0.0.1:" + each.getValue())
@@ -161,7 +161,7 @@ final class PostgresServers implements DatabaseServers {
 
     // ---- SQL ------------------------------------------------------------------------------------------------------
 
-    /** On the server of a node, within so many seconds. */
+    /** Runs a statement on the server of a node, with a timeout in seconds. */
     Debian.Said sql(int seconds, NodeId node, String statement) throws IOException, InterruptedException {
         return psql(seconds, "host=" + sockets() + " port=" + ports.get(node), statement);
     }
@@ -174,7 +174,7 @@ final class PostgresServers implements DatabaseServers {
         return said.text();
     }
 
-    /** On whichever server takes writes, as a client that knows all of them. */
+    /** Runs a statement on whichever server takes writes, as a client that knows all of them. */
     Debian.Said sqlOnPrimary(int seconds, String statement) throws IOException, InterruptedException {
         var all = ports.values().stream().map(String::valueOf).collect(Collectors.joining(","));
         var hosts = ports.values().stream().map(port -> sockets().toString()).collect(Collectors.joining(","));
@@ -230,7 +230,7 @@ final class PostgresServers implements DatabaseServers {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** These standbys stream from this primary, and have on disk all that it has. */
+    /** Waits until this many standbys stream from the primary, and have on disk all that it has. */
     void awaitFollowing(NodeId primary, int standbys) {
         var question = "select count(*) from pg_stat_replication"
                 + " where state = 'streaming' and flush_lsn >= pg_current_wal_flush_lsn()";
@@ -244,7 +244,7 @@ final class PostgresServers implements DatabaseServers {
         return Long.parseLong(lines.getFirst().strip());
     }
 
-    /** From now on nothing that this primary writes leaves it. */
+    /** Stops the primary's WAL senders, so that nothing that it writes leaves it. */
     void freezeReplication(NodeId primary) throws IOException {
         processes(primary).stream()
                 .filter(pid -> ProcFiles.commandLine(pid).contains("walsender"))

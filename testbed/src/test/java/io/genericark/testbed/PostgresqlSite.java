@@ -140,7 +140,7 @@ final class PostgresqlSite implements DatabaseSite {
         return all;
     }
 
-    /** By SIGQUIT, with which PostgreSQL ends its children too, and frees its shared memory. */
+    /** Ends the neighbouring servers by SIGQUIT, with which PostgreSQL ends its children too, and frees its shared memory. */
     @Override
     public void close() {
         for (var process : neighbours) {

@@ -48,7 +48,7 @@ final class ProcFiles {
         return end < 0 ? ' ' : stat.charAt(end + 2);
     }
 
-    /** Its memory that no other process shares and that is no copy of a file; 0 for a process that is gone. */
+    /** The memory of a process that no other process shares and that is no copy of a file; 0 for a process that is gone. */
     static long ownKibibytes(long pid) {
         return read(pid, "status")
                 .lines()

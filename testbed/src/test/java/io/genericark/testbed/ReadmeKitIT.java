@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeKitIT {
     private static final Tag SHOP = new Tag("shop");
 
-    /** Both nodes serve at one address, so a second copy cannot start while the first one runs. */
+    /** The shop's control script. Both nodes serve at one address, so a second copy cannot start while the first one runs. */
     private static final String SHOPCTL = """
             #!/bin/sh
             cd "$(dirname "$0")"
@@ -115,7 +115,7 @@ class ReadmeKitIT {
         return Long.parseLong(Files.readString(root.resolve("pid." + node)).strip());
     }
 
-    /** Also clears the failures, so that the next fault has a node to fail over to. */
+    /** Waits until only the owner runs the shop, and clears the failures, so that the next fault has a node to fail over to. */
     private void awaitOnly(NodeId owner) throws IOException {
         cluster.awaitHealthy(SHOP, owner);
         var other = owner.equals(A) ? B : A;
@@ -159,7 +159,7 @@ class ReadmeKitIT {
         Debian.must(List.of("env", "ARK_NODE=node-a", root.resolve("shopctl").toString(), verb));
     }
 
-    /** The cluster does not end what was started by hand. */
+    /** Kills the server that was started by hand, which the cluster does not end. */
     private void endByHand() throws IOException {
         if (Files.exists(root.resolve("pid." + A))
                 && ProcFiles.commandLine(pid(A)).contains("http.server")) {

@@ -125,7 +125,7 @@ class ReconfigurationIT {
         eventually().until(() -> node.snapshot().node().leaseLeftMillis() > 0);
     }
 
-    /** The next change is possible. */
+    /** Waits until a majority has confirmed the voters, so that the next change is possible. */
     private static void awaitConfirmed(ScriptCluster cluster, NodeId asked) {
         eventually().until(() -> {
             var state = cluster.node(asked).snapshot().state();

@@ -125,7 +125,7 @@ class RecoveryIT {
         awaitAnswer(cluster.node(A), "status", "resources are extended to nodes that the cluster lacks");
     }
 
-    /** With their old logs. */
+    /** Starts the former nodes with their old logs, and adds them to the recovered cluster. */
     private static void returnAndAdd(TestCluster cluster, TestNode... old) throws IOException {
         for (var node : old) {
             node.start();

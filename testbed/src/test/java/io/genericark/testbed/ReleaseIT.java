@@ -78,7 +78,10 @@ class ReleaseIT {
         }
     }
 
-    /** The steps may run again, as long as the guard is not sure that every process has ended; but each run ends first. */
+    /**
+     * Asserts that each run of the release steps has ended before the next. They may run again, as long as the guard is not
+     * sure that every process has ended.
+     */
     private static void assertNotCutShort(List<String> journal) {
         var steps = journal.stream().filter(line -> line.startsWith("stop")).toList();
         assertThat(steps).hasSizeGreaterThanOrEqualTo(2);

@@ -87,7 +87,7 @@ abstract class ReplicatedDatabase implements AutoCloseable {
         return state().replicationOf(tag);
     }
 
-    /** No write reaches or leaves the node's server until the links are repaired. */
+    /** Cuts a node's server off: no write reaches or leaves it until the links are repaired. */
     void isolate(NodeId node) throws IOException {
         links.isolate(node);
     }
@@ -185,7 +185,7 @@ abstract class ReplicatedDatabase implements AutoCloseable {
                         .collect(Collectors.joining());
     }
 
-    /** After the cluster, which would start the servers again. */
+    /** Ends the servers. That must come after the cluster has ended, which would start them again. */
     @Override
     public void close() throws IOException {
         try (servers;

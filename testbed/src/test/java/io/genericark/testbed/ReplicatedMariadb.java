@@ -29,7 +29,7 @@ final class ReplicatedMariadb extends ReplicatedDatabase {
         cluster.create(tag, "mariadb", nodes, new TreeMap<>(), ofNodes);
     }
 
-    /** Then a DBA works on each replica, so that the next step meets what that leaves. */
+    /** After the usual assertion, does a DBA's routine work on each replica, so that the next step meets what that leaves. */
     @Override
     void assertNothingIsLost(NodeId primary) throws Exception {
         super.assertNothingIsLost(primary);
@@ -40,7 +40,7 @@ final class ReplicatedMariadb extends ReplicatedDatabase {
         }
     }
 
-    /** The primary cannot choose which replica acknowledges. */
+    /** The replicas that may acknowledge. That is all of them, because the primary cannot choose. */
     @Override
     Acknowledgers witnesses(NodeId primary, Acknowledgers told) {
         var others = new TreeSet<>(nodes);

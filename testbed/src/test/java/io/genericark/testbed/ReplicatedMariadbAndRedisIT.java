@@ -207,7 +207,10 @@ class ReplicatedMariadbAndRedisIT {
         return cluster.node(A).snapshot().state().replicationOf(DB);
     }
 
-    /** Both servers work in their data directories, and do not carry the mark of their node. */
+    /**
+     * Kills the servers that work below this directory. Both kinds work in their data directories, and do not carry the
+     * mark of their node.
+     */
     private static void killServers(Path below) {
         ProcessHandle.allProcesses()
                 .filter(process -> process.info().command().orElse("").matches(".*/(mariadbd|redis-[a-z-]+)"))

@@ -37,7 +37,7 @@ final class ReplicatedPostgresql extends ReplicatedDatabase {
         define(tag, nodes, Map.of());
     }
 
-    /** The WAL must not get around the broken links through the archive. */
+    /** Isolates a node and hides the archive, through which the WAL could get around the broken links. */
     @Override
     void isolate(NodeId node) throws IOException {
         servers.hideArchive();

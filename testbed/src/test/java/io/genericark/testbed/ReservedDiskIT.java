@@ -37,7 +37,7 @@ class ReservedDiskIT {
             exec "/filesystem/$1" -t data -i data
             """.formatted(TARGET);
 
-    /** Without pings, a session outlasts the pause. Then only the reservation can stop its writes. */
+    /** Starts the iSCSI initiator without pings, so that a session outlasts the pause. Then only the reservation can stop its writes. */
     private static final String INITIATOR = """
             sed -i 's/\\(noop_out_interval\\|noop_out_timeout\\) = .*/\\1 = 0/' /etc/iscsi/iscsid.conf
             iscsid >/dev/null 2>&1

@@ -173,7 +173,7 @@ final class RoutedMachines implements AutoCloseable {
         return Debian.run(600, command);
     }
 
-    /** The same, for commands that must succeed. Returns their output. */
+    /** Runs commands that must succeed on a node, and returns their output. */
     String must(NodeId node, String commands) throws IOException, InterruptedException {
         var said = run(node, commands);
         if (!said.ok()) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RpmIT {
     private static final String INSTALL = "rpm --upgrade " + RpmMachines.PACKAGE;
 
-    /** This package and its scripts with a lower version, and another name for a jar. */
+    /** Builds a previous package: this one and its scripts with a lower version, and another name for a jar. */
     private static final String MAKE_PREVIOUS = """
             cd /previous
             package=$(echo /packages/generic-ark-*.x86_64.rpm)

@@ -69,12 +69,12 @@ final class ScriptCluster implements AutoCloseable {
         }
     }
 
-    /** The same with one of this project's sample kits, such as {@code nginx.mjs}. */
+    /** A cluster with one of this project's sample kits, such as {@code nginx.mjs}. */
     static ScriptCluster withSample(String file, Path root, String settings) throws IOException {
         return withSample(file, root, NODES, settings);
     }
 
-    /** The same with these nodes only. */
+    /** A cluster of these nodes with one of this project's sample kits. */
     static ScriptCluster withSample(String file, Path root, List<NodeId> ids, String settings) throws IOException {
         var project = Path.of(Objects.requireNonNullElse(System.getProperty("ark.root"), ".."));
         var scripts =
@@ -82,7 +82,10 @@ final class ScriptCluster implements AutoCloseable {
         return new ScriptCluster(root, ids, "ark.scripts-dir = \"" + scripts + "\"\n" + settings);
     }
 
-    /** The lease is longer than the default: what is tested is what the kits do, and on a busy machine too. */
+    /**
+     * The configuration that all nodes share. Its lease is longer than the default, so that the kits can be tested on a
+     * busy machine too.
+     */
     private String shared(List<NodeId> listed) {
         var list = listed.stream().map(this::entry).collect(Collectors.joining());
         return """
@@ -93,7 +96,7 @@ final class ScriptCluster implements AutoCloseable {
                 """.formatted(name, root.resolve("cluster.key"), list);
     }
 
-    /** For its consensus and its heartbeats, two ports that no other node has, one after the other. */
+    /** Gives a node two consecutive ports that no other node has, for its consensus and its heartbeats. */
     private void place(NodeId id) {
         ports.put(id, PORTS.getAndAdd(2));
     }
@@ -107,7 +110,7 @@ final class ScriptCluster implements AutoCloseable {
         return at(Objects.requireNonNull(ports.get(id)));
     }
 
-    /** Its address on the one communication path. */
+    /** A node's address on the one communication path. */
     String path(NodeId id) {
         return at(Objects.requireNonNull(ports.get(id)) + 1);
     }
@@ -116,7 +119,7 @@ final class ScriptCluster implements AutoCloseable {
         return TestCluster.address(ProcessHandle.current().pid()) + ":" + port;
     }
 
-    /** For a service, where no node listens. */
+    /** An address for a service, at which no node listens. */
     static InetSocketAddress freeAddress() {
         return new InetSocketAddress(TestCluster.address(ProcessHandle.current().pid()), PORTS.getAndAdd(2));
     }
@@ -128,7 +131,7 @@ final class ScriptCluster implements AutoCloseable {
         node(id).start();
     }
 
-    /** From its next start on, the node is at other ports, and its file names one other node. */
+    /** Reconfigures a node for its next start: it is at other ports, and its file names only one other node. */
     void move(NodeId id, NodeId contact) throws IOException {
         place(id);
         node(id).configure(shared(List.of(contact, id)) + settings);
@@ -220,12 +223,12 @@ final class ScriptCluster implements AutoCloseable {
         awaitInService(tag, to);
     }
 
-    /** In service there, by the word of every node that runs; with or without a warning. */
+    /** Waits until every running node says that the resource is in service on the owner, with or without a warning. */
     void awaitInService(Tag tag, NodeId owner) {
         awaitInService(tag, owner, first);
     }
 
-    /** In service there, by the word of each of these nodes that runs. */
+    /** Waits until each of these nodes that runs says that the resource is in service on the owner. */
     void awaitInService(Tag tag, NodeId owner, List<NodeId> asked) {
         eventually().until(() -> {
             for (var id : asked) {
@@ -244,7 +247,7 @@ final class ScriptCluster implements AutoCloseable {
                 && state.statusOf(tag, owner).state().inService();
     }
 
-    /** In service there, and nothing to say about it. */
+    /** Waits until the resource is in service on the owner, without a warning. */
     void awaitHealthy(Tag tag, NodeId owner) {
         eventually().until(() -> {
             var state = anyNode().snapshot().state();

@@ -266,7 +266,7 @@ class ServiceIT {
                 .isBlank();
     }
 
-    /** The same process serves afterwards, and is protected. */
+    /** Asserts that the same process serves after the disturbance, and is protected. */
     private void assertUninterrupted(String what, InstalledCluster.Disturbance disturbance) throws Exception {
         var served = cluster.observe(what, owner -> {
             var before = cluster.servicePid(owner);
@@ -277,7 +277,7 @@ class ServiceIT {
         assertThat(served).hasSize(1);
     }
 
-    /** Another process serves afterwards, on any node. */
+    /** Asserts that another process serves after the disturbance, on any node. */
     private void assertRestarted(String what, InstalledCluster.Disturbance disturbance) throws Exception {
         cluster.observe(what, owner -> {
             var before = owner + " " + cluster.servicePid(owner);

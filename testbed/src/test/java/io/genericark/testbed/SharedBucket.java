@@ -23,7 +23,7 @@ final class SharedBucket implements SharedPlace {
         return LOCATION + "?region=" + REGION + "&endpoint=" + sim.endpoint();
     }
 
-    /** All of them lead to the simulator. */
+    /** The AWS variables of a node, whose endpoints all lead to the simulator. */
     @Override
     public Map<String, String> awsVariables(NodeId node) {
         return Map.of(

@@ -12,7 +12,7 @@ interface SharedPlace extends AutoCloseable {
     /** The variables for AWS that this node's process has; empty when it needs none. */
     Map<String, String> awsVariables(NodeId node);
 
-    /** From now on this node does not reach it. */
+    /** Makes the shared place unreachable for this node. */
     void cutOff(NodeId node) throws IOException;
 
     /** All nodes reach it again. */

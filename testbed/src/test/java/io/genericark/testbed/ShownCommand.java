@@ -23,7 +23,7 @@ record ShownCommand(Optional<NodeId> node, String command, String output) {
     private static final Pattern VARYING = Pattern.compile(
             "(?<=-)[0-9a-f]{17}\\b|epoch \\d+|\\d{4}-\\d\\d-\\d\\d|\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?|\\b\\d+(\\.\\d+)? ?m?s\\b");
 
-    /** These change nothing, and a reader repeats them until the cluster has settled. */
+    /** Matches the commands that change nothing, and that a reader repeats until the cluster has settled. */
     private static final Pattern REPORT = Pattern.compile("(ark status|ark vip verify|curl)\\b.*");
 
     static List<ShownCommand> in(PageCommands page) {
@@ -38,7 +38,7 @@ record ShownCommand(Optional<NodeId> node, String command, String output) {
         return shown;
     }
 
-    /** Runs it on its node. Any command but a report must succeed at once. */
+    /** Runs the command on its node. Any command but a report must succeed at once. */
     void runOn(RoutedMachines machines) throws IOException, InterruptedException {
         var on = node.orElseThrow();
         if (REPORT.matcher(command).matches()) {

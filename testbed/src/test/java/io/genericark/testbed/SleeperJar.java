@@ -84,7 +84,7 @@ final class SleeperJar {
         return make(directory, kit, version, "pid-file");
     }
 
-    /** The same with another name for its parameter. */
+    /** Builds the jar with another name for its kit's parameter. */
     static Path make(Path directory, String kit, String version, String parameter) throws IOException {
         return compile(
                 directory,

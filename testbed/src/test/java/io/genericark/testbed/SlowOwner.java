@@ -74,7 +74,7 @@ final class SlowOwner implements AutoCloseable {
         return journal.lines();
     }
 
-    /** Nothing else finds its processes. */
+    /** Kills the service's processes by their pid files, because nothing else finds them. */
     @Override
     public void close() throws IOException {
         try (var files = Files.newDirectoryStream(directory, "pid.*")) {

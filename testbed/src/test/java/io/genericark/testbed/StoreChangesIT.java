@@ -100,7 +100,7 @@ class StoreChangesIT {
         }
     }
 
-    /** On a busy machine, the first request of a process may get no answer in time. */
+    /** Renews the store, and retries on silence: on a busy machine, the first request of a process may get no answer in time. */
     private static String renew(TestNode node, String address) {
         return eventually()
                 .pollInSameThread()

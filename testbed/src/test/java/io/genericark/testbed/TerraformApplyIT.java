@@ -144,7 +144,7 @@ class TerraformApplyIT {
         }
     }
 
-    /** With an image of the stand-in, which does not have Debian's. */
+    /** Applies the example with an image of the stand-in, which does not have Debian's. */
     private static void applyExample(TerraformOnMoto aws) throws Exception {
         aws.run("cd " + EXAMPLE + "\n" + """
                 echo "locals { image = \\"$(aws ec2 describe-images --owners amazon --query 'Images[0].ImageId')\\" }" > image.tf
@@ -155,7 +155,7 @@ class TerraformApplyIT {
         terraform(aws, EXAMPLE, "apply -auto-approve");
     }
 
-    /** Its operator sets up a kit for a virtual IP without the module. It has tags and an existing bucket. */
+    /** Adds a cluster whose operator sets up a kit for a virtual IP without the module. It has tags and an existing bucket. */
     private static void addClusterWithoutVirtualIp(TerraformOnMoto aws) throws Exception {
         aws.run("cd " + EXAMPLE + "\n" + """
                 cat > plain.tf <<'END'

@@ -51,7 +51,7 @@ class TerraformModuleIT {
 
     private String processor = "x86_64";
 
-    /** As Terraform's {@code templatefile} does it for a template that has only names to replace. */
+    /** A node's configuration, with the template filled in as Terraform's {@code templatefile} does when it has only names to replace. */
     private ArkConfig configOf(String node) throws Exception {
         var values = Map.of(
                 "cluster", "office",

@@ -45,7 +45,7 @@ final class TestCluster implements AutoCloseable {
     static final NodeId C = new NodeId("node-c");
     private static final List<NodeId> ALL = List.of(A, B, C);
 
-    /** Its own for each JVM that runs tests, so that clusters which run at the same time never meet. */
+    /** A loopback address for this JVM alone, so that clusters which run at the same time never meet. */
     private static final String ADDRESS = address(ProcessHandle.current().pid());
 
     private static final AtomicInteger PORTS = new AtomicInteger(7_400);
@@ -59,7 +59,10 @@ final class TestCluster implements AutoCloseable {
     private final SampleService service;
     private final Witnesses witnesses;
     private final int firstPort = PORTS.getAndAdd(2 * ALL.size());
-    /** Its own, because {@link Owners} looks at all processes, and the cluster of {@link WithCluster} may still run. */
+    /**
+     * A tag for this cluster alone, because {@link Owners} looks at all processes, and the cluster of {@link WithCluster}
+     * may still run.
+     */
     private final Tag tag = new Tag("svc-" + ProcessHandle.current().pid() + "-" + firstPort);
 
     private long firstEvent;
@@ -69,7 +72,7 @@ final class TestCluster implements AutoCloseable {
         this(root, ALL, "");
     }
 
-    /** The same with these nodes only, and with further lines for the configuration of each of them. */
+    /** Creates a cluster of these nodes, with further lines in the configuration of each. */
     TestCluster(Path root, List<NodeId> ids, String settings) throws IOException {
         this.root = root;
         service = new SampleService(root.resolve("service"));
@@ -114,7 +117,10 @@ final class TestCluster implements AutoCloseable {
         return ADDRESS + ":" + (port(node) + 1);
     }
 
-    /** The lease is longer than the default: what is tested is who acts, not how fast, and on a busy machine too. */
+    /**
+     * The configuration that all nodes share. Its lease is longer than the default: what is tested is who acts, not how
+     * fast, and on a busy machine too.
+     */
     String shared(List<NodeId> ids) {
         return """
                 ark.cluster { name = %s, key-file = cluster.key }
@@ -145,7 +151,7 @@ final class TestCluster implements AutoCloseable {
         return ADDRESS + ":" + port(node);
     }
 
-    /** Its address on the one communication path. */
+    /** A node's address on the one communication path. */
     String path(NodeId node) {
         return ADDRESS + ":" + (port(node) + 1);
     }
@@ -270,13 +276,16 @@ final class TestCluster implements AutoCloseable {
                 });
     }
 
-    /** That node says so, the operating system sees nobody else, and the service acts there. */
+    /**
+     * Waits until the owner says that it has the service, the operating system sees no other node's processes, and the
+     * service acts there.
+     */
     void awaitInService(NodeId owner) {
         var since = Boottime.nanos();
         eventually().until(() -> isInService(List.of(node(owner)), owner, since));
     }
 
-    /** Some node has it in service: all that run say so, the operating system sees nobody else, the service acts there. */
+    /** Waits until all running nodes name one owner, the operating system sees no other node's processes, and the service acts there. */
     void awaitOneOwner() {
         var since = Boottime.nanos();
         eventually().until(() -> {
@@ -360,7 +369,7 @@ final class TestCluster implements AutoCloseable {
         awaitAnswer(node(successor), "events", lost + " is suspected by " + successor + ": no answer to heartbeats");
     }
 
-    /** The same for a node whose guard has sent its last will. */
+    /** Waits until the successor has learned of a node's death from the last will that its guard has sent. */
     void awaitToldOfDeath(NodeId dead, NodeId successor) {
         awaitToldOfLoss(dead, successor, BY_LAST_WILL);
     }
@@ -375,7 +384,7 @@ final class TestCluster implements AutoCloseable {
         awaitAnswer(at, "events", tag + " moves to " + successor, lost + " is lost");
     }
 
-    /** At no time since this cluster was made did two nodes act. */
+    /** Asserts that two nodes have never acted at once since this cluster was made. */
     void assertOneOwnerAtATime() {
         assertThat(witnesses.faults()).as("two nodes acted at once").isEmpty();
     }

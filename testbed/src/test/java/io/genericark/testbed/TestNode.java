@@ -85,7 +85,7 @@ final class TestNode {
         return home.resolve("guard.log");
     }
 
-    /** Its own copy of the cluster's keys. */
+    /** The node's own copy of the cluster's keys. */
     Path keyFile() {
         return home.resolve("cluster.key");
     }
@@ -114,17 +114,17 @@ final class TestNode {
         return Files.readAllLines(home.resolve("node.conf")).stream().anyMatch(line -> line.startsWith("ark.store "));
     }
 
-    /** From its next start on it has this class path; without one it runs the present version. */
+    /** Sets the class path for the node's next start; without one it runs the current version. */
     void run(Optional<String> classPath) {
         build = classPath;
     }
 
-    /** From its next start on it has the shipped script kits, as when it is installed, and runs as the arguments of this command. */
+    /** From its next start on, the node has the shipped script kits, as when it is installed, and runs as the arguments of this command. */
     void installIn(List<String> command) {
         machine = List.copyOf(command);
     }
 
-    /** From its next start on, the launcher of this installation starts it. */
+    /** From its next start on, the node is started by the launcher of this installation. */
     void runInstalled(Path ark) {
         launcher = Optional.of(ark);
     }
@@ -178,7 +178,7 @@ final class TestNode {
         process = builder.start();
     }
 
-    /** The one that this build has made; none in development. */
+    /** The distribution that this build has made; empty in development. */
     static Optional<Path> distribution() {
         var root = System.getProperty("ark.root");
         return root == null
@@ -195,7 +195,7 @@ final class TestNode {
         }
     }
 
-    /** Without a distribution the class path of the test. */
+    /** The class path options of a node: those of the distribution, or else the class path of the test. */
     private static List<String> classPathOptions() {
         var dist = distribution();
         return dist.isPresent()
@@ -247,13 +247,13 @@ final class TestNode {
                 .findFirst();
     }
 
-    /** Only the node process dies: its guard releases everything, and tells the other nodes. */
+    /** Kills only the node process: its guard releases everything, and tells the other nodes. */
     void kill() {
         process().destroyForcibly();
         isKilled = true;
     }
 
-    /** As if all died at the same instant: the node cannot replace a helper, and no helper sees the node die. */
+    /** Kills the node and these helpers as if at the same instant: the node cannot replace a helper, and no helper sees the node die. */
     void killWith(long... helpers) {
         signal(Signal.STOP);
         for (var helper : helpers) {
@@ -266,7 +266,7 @@ final class TestNode {
         Signals.process(process().pid(), signal);
     }
 
-    /** As a loss of power: nothing is released, and the other nodes get no last will. */
+    /** Simulates a loss of power: nothing is released, and the other nodes get no last will. */
     void powerOff() {
         signal(Signal.STOP);
         guard().ifPresent(pid -> Signals.process(pid, Signal.KILL));
@@ -338,7 +338,7 @@ final class TestNode {
         return said.toString();
     }
 
-    /** The same for {@code ark -f}; all commands must succeed. */
+    /** Runs a file of commands as {@code ark -f} does; all of them must succeed. */
     void arkFile(Path commands) throws IOException {
         var said = new StringWriter();
         var writer = new PrintWriter(said, true);

@@ -320,7 +320,7 @@ class ThinClientCommandsIT {
         assertThat(thin.hasStartedJava()).isFalse();
     }
 
-    /** With a mock for the node, which prints the request, sends these replies, and disconnects. */
+    /** Runs a line against a mock of the node, which prints the request, sends these replies, and disconnects. */
     private Result answered(InstalledClient client, User user, String line, AdminReply... replies) throws Exception {
         try (var mock = listen()) {
             mock.configureBlocking(false);

@@ -72,7 +72,7 @@ class VendorKitIT {
         }
     }
 
-    /** With this test's directory in place of those of the machine. */
+    /** The guide's code blocks, with this test's directory in place of those of the machine. */
     private List<String> codeBlocks() throws IOException {
         var page = Path.of(Objects.requireNonNull(System.getProperty("ark.root")), "docs/kits/vendor.md");
         return Pattern.compile("(?s)```\n(.*?)```")

@@ -108,7 +108,7 @@ final class WindowsCluster implements AutoCloseable {
         return home(id) + (id.equals(A) ? "\\state\\scripts" : "\\scripts");
     }
 
-    /** Wine has no recovery actions, so the service is started by hand, too. */
+    /** Starts a node. Wine has no recovery actions, so the service is started by hand, too. */
     void start(NodeId id) throws IOException, InterruptedException {
         if (id.equals(A)) {
             assertThat(wine.run("net", "start", "ark").exitCode()).isZero();
@@ -135,12 +135,12 @@ final class WindowsCluster implements AutoCloseable {
         return wine.ark(all.toArray(String[]::new));
     }
 
-    /** Its ids on Linux. */
+    /** The Linux process ids of one part of a node. */
     List<Long> processes(NodeId id, Part part) {
         return wine.processes(part.main, part == Part.KIT_HOST ? "\"node\":\"" + id : home(id) + "\\");
     }
 
-    /** All are stopped first, so that none of them reacts to the death of another. */
+    /** Kills parts of a node. All are stopped first, so that none of them reacts to the death of another. */
     void kill(NodeId id, List<Part> parts) {
         var pids = parts.stream().flatMap(part -> processes(id, part).stream()).toList();
         assertThat(pids).as("%s of %s", parts, id).hasSameSizeAs(parts);

@@ -22,7 +22,7 @@ final class WineAws {
     private static final String PORT = "18566";
     private static final String ENDPOINT = "http://127.0.0.1:" + PORT;
 
-    /** All of them lead to the simulator. */
+    /** The AWS variables, whose endpoints all lead to the simulator. */
     static final Map<String, String> VARIABLES = Map.of(
             "AWS_ENDPOINT_URL", ENDPOINT,
             "AWS_EC2_METADATA_SERVICE_ENDPOINT", ENDPOINT,

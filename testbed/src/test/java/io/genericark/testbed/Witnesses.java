@@ -42,7 +42,7 @@ final class Witnesses implements AutoCloseable {
         return owners.overlaps();
     }
 
-    /** All that speaks against one owner at a time, since the cluster was made. */
+    /** All evidence that two nodes have acted at once since the cluster was made. */
     List<String> faults() {
         var faults = new ArrayList<>(acts.faults());
         owners.overlaps().forEach(overlap -> faults.add("two nodes had processes at once: " + overlap));

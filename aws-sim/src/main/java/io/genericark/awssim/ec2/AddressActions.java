@@ -38,7 +38,7 @@ final class AddressActions {
                 .text("domain", "vpc");
     }
 
-    /** Without pages, as in EC2. */
+    /** Answers DescribeAddresses, which has no pagination in EC2 either. */
     private static void describe(Ec2Call call) {
         List<ElasticIp> asked =
                 call.asked("AllocationId", AllocationId::new, call.region().elasticIps());

@@ -46,7 +46,7 @@ final class InstanceActions {
         page.writeToken(call);
     }
 
-    /** Only of running instances, unless all are asked for. Status checks always succeed. */
+    /** Answers DescribeInstanceStatus, for running instances only unless all are asked for. Status checks always succeed. */
     private static void describeStatus(Ec2Call call) {
         boolean all = call.parameters().isTrue("IncludeAllInstances");
         List<Instance> asked = call

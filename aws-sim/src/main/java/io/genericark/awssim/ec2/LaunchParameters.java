@@ -27,7 +27,7 @@ record LaunchParameters(Launch launch, int count) {
         return new LaunchParameters(launch, count(parameters, launch));
     }
 
-    /** As many as possible: always the largest number that is asked for. */
+    /** How many instances to launch: always the largest number that is asked for. */
     private static int count(QueryParameters parameters, Launch launch) {
         Stream.of("MinCount", "MaxCount").forEach(parameters::get);
         int min = parameters.integer("MinCount", 0);

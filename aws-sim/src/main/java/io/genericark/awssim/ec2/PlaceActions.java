@@ -106,7 +106,7 @@ final class PlaceActions {
         page.writeToken(call);
     }
 
-    /** Those that the call names by a parameter, each of which must exist, or all. */
+    /** The objects that the call names by this parameter, each of which must exist; all if it names none. */
     private static <T> List<T> chosen(Ec2Call call, String parameter, List<T> all, Function<T, String> field) {
         List<String> names = call.parameters().list(parameter);
         for (String name : names) {

@@ -69,7 +69,7 @@ record RouteSearch(Transit transit, TransitTable table, Function<TransitRoute, O
         return route -> blocks.stream().anyMatch(block -> relation.holds(route.destination(), block));
     }
 
-    /** A value is an address or a block. */
+    /** Selects the routes with the longest match for one of the values, each of which is an address or a block. */
     private static Predicate<TransitRoute> longest(List<String> values, List<TransitRoute> all) {
         List<TransitRoute> found = values.stream()
                 .map(value -> value.contains("/") ? Cidr.of(value).block() : Cidr.address(value))

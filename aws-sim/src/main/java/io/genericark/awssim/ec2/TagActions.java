@@ -47,7 +47,7 @@ final class TagActions {
         call.done();
     }
 
-    /** Without tags all are deleted; a tag without a value is deleted whatever its value is. */
+    /** Answers DeleteTags. Without tags, all are deleted; a tag without a value is deleted whatever its value is. */
     private static void delete(Ec2Call call) {
         List<QueryParameters> given = call.parameters().structures("Tag");
         Predicate<Map.Entry<String, String>> unwanted = tag -> given.isEmpty()

@@ -95,7 +95,7 @@ final class TransitAttachmentActions {
         page.writeToken(call);
     }
 
-    /** Those of the numbered ids, each of which must be there, or all that the caller may see. */
+    /** The attachments that the call names by id, each of which must exist; without ids, all that the caller may see. */
     static <A extends TransitAttachment> List<A> asked(Ec2Call call, List<A> all) {
         List<String> ids = call.parameters().list("TransitGatewayAttachmentIds");
         List<A> visible = all.stream().filter(call.boundary()::sees).toList();

@@ -102,7 +102,7 @@ final class TransitReferenceActions {
         }
     }
 
-    /** A deleted one is {@code deleting} until it is no longer listed. */
+    /** The state of a prefix list reference. A deleted one is {@code deleting} until it is no longer listed. */
     private static String state(Ec2Call call, TransitReference reference) {
         TransitState state = call.region().transit().state(reference.course());
         return (state == TransitState.DELETED ? TransitState.DELETING : state).wireName();

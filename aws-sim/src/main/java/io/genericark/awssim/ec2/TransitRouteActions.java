@@ -50,7 +50,7 @@ final class TransitRouteActions {
         call.xml().element("route", () -> write(call, table, deleted, "deleted"));
     }
 
-    /** Without pages: the reply only says whether there are more routes. */
+    /** Answers a route search. It has no pagination: the reply only says whether there are more routes. */
     private static void search(Ec2Call call) {
         Transit transit = call.region().transit();
         TransitTable table = transit.table(TransitTableActions.table(call));

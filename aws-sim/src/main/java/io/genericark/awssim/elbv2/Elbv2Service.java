@@ -24,7 +24,7 @@ public final class Elbv2Service implements AwsService, AutoCloseable {
     private final AwsWorld world;
     private final Optional<HealthProber> prober;
 
-    /** Without probes: targets stay {@code initial}. */
+    /** Creates a service that sends no probes, so that targets stay {@code initial}. */
     public Elbv2Service(AwsWorld world) {
         this(world, Optional.empty());
     }

@@ -24,7 +24,7 @@ final class TargetActions {
         asked(call, group).forEach(key -> call.region().targets().register(group.arn(), key));
     }
 
-    /** Without a port all that are registered under the id. */
+    /** Deregisters targets. Without a port, that is every target that is registered under the id. */
     private static void deregister(Elbv2Call call) {
         TargetGroup group = group(call);
         for (QueryParameters given : given(call)) {

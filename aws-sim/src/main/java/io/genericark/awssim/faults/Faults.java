@@ -112,7 +112,10 @@ public final class Faults {
         return take("ec2", call, List.of());
     }
 
-    /** The same for a call of another service, which has another quota, with the values of its parameters. */
+    /**
+     * Decides which faults apply to a call of the given service, which has its own quota; {@code named} are the values of
+     * the call's parameters.
+     */
     public synchronized Verdict take(String service, Scope call, Collection<String> named) {
         Duration delay = Duration.ZERO;
         List<FaultEffect.OnRead> onRead = new ArrayList<>();

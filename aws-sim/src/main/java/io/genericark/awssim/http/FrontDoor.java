@@ -100,7 +100,7 @@ public final class FrontDoor implements HttpHandler {
         return service;
     }
 
-    /** Empty when the connection is to be closed without an answer. */
+    /** The answer to a call, after any faults; empty when the connection is to be closed without one. */
     private Optional<Answer> answer(ApiCall call) {
         SigV4Scope scope = call.scope();
         AwsService service = service(scope);
@@ -163,7 +163,7 @@ public final class FrontDoor implements HttpHandler {
                 call.parameters().values());
     }
 
-    /** After the delay, or as soon as the faults are cleared; whoever called does not wait. */
+    /** Runs a task in the background after the delay, or as soon as the faults are cleared. */
     private static void later(Verdict verdict, Duration delay, Runnable task) {
         Thread.startVirtualThread(() -> {
             Waiting.until(verdict.cleared(), delay);

@@ -48,7 +48,7 @@ final class ImdsHandler implements HttpHandler {
         };
     }
 
-    /** A forwarded request is refused, so that no open proxy hands out tokens. */
+    /** Issues a token. A forwarded request is refused, so that no open proxy hands out tokens. */
     private Answer token(HttpExchange exchange) {
         if (exchange.getRequestHeaders().containsKey("X-Forwarded-For")) {
             return Answer.text(403, "");

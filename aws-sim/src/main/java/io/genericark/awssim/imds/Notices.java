@@ -33,7 +33,7 @@ public final class Notices {
                 "active")));
     }
 
-    /** All events are completed or cancelled. */
+    /** Removes all events, as when they are completed or cancelled. */
     public void clear() {
         events.clear();
     }

@@ -28,7 +28,7 @@ public final class AwsError extends RuntimeException {
         this.details = details;
     }
 
-    /** The same error with one more detail. */
+    /** A copy with one more detail. */
     public AwsError with(String name, String value) {
         Map<String, String> more = new LinkedHashMap<>(details);
         more.put(name, value);
@@ -65,7 +65,7 @@ public final class AwsError extends RuntimeException {
         return text;
     }
 
-    /** By name, in the order in which they were added. */
+    /** The error's details by name, in the order in which they were added. */
     public Map<String, String> details() {
         return Collections.unmodifiableMap(details);
     }

@@ -14,12 +14,12 @@ public final class IdSource {
         this.random = new SplittableRandom(seed);
     }
 
-    /** For example {@code vpc-0f3a...}: the prefix, a dash, and 17 hexadecimal digits of which the first is 0. */
+    /** A new id, such as {@code vpc-0f3a...}: the prefix, a dash, and 17 hexadecimal digits of which the first is 0. */
     public String next(String prefix) {
         return "%s-0%016x".formatted(prefix, random.nextLong());
     }
 
-    /** As Direct Connect names its gateways and associations. */
+    /** A new UUID, as Direct Connect uses for its gateways and associations. */
     public String nextUuid() {
         return new UUID(random.nextLong(), random.nextLong()).toString();
     }
@@ -29,7 +29,7 @@ public final class IdSource {
         return "%016x".formatted(random.nextLong());
     }
 
-    /** For example {@code Z0F3A...}: a letter and 19 hexadecimal digits in capitals. */
+    /** A new id of Route 53, such as {@code Z0F3A...}: a letter and 19 hexadecimal digits in capitals. */
     public String nextDnsId(String letter) {
         return "%s000%016X".formatted(letter, random.nextLong());
     }

@@ -82,7 +82,7 @@ public record Instance(
         return with(State.SHUTTING_DOWN, then, protection, tags);
     }
 
-    /** Whether it is terminated, or about to be. */
+    /** Whether the instance is terminated, or about to be. */
     public boolean isEnding() {
         return state == State.SHUTTING_DOWN || state == State.TERMINATED;
     }

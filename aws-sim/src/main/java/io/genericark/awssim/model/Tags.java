@@ -24,7 +24,7 @@ public record Tags(Map<String, String> values) {
         return Optional.ofNullable(values.get("Name"));
     }
 
-    /** These tags and the others; the others win. */
+    /** A copy with the other tags added; they replace tags with the same key. */
     public Tags plus(Map<String, String> others) {
         Map<String, String> all = new TreeMap<>(values);
         all.putAll(others);

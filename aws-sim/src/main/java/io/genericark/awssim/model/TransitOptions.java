@@ -57,7 +57,7 @@ public record TransitOptions(Map<String, String> values) {
         return Optional.ofNullable(values.get(name));
     }
 
-    /** These options and the changes, which win; AWS's error for a name or value that it does not know. */
+    /** A copy with these changes. Throws AWS's error for a name or value that it does not know. */
     public TransitOptions with(Map<String, String> changes) {
         changes.forEach(this::check);
         Map<String, String> all = new TreeMap<>(values);

@@ -43,7 +43,7 @@ public enum TransitState {
         return CARRYING.contains(this);
     }
 
-    /** Whether it no longer exists and is only still listed. */
+    /** Whether an object in this state no longer exists, and is only still listed. */
     public boolean isGone() {
         return GONE.contains(this);
     }

@@ -43,7 +43,7 @@ public record Volume(
     /** What the operating system of the instance does when EC2 asks for the volume. */
     public enum Guest {
         RELEASES,
-        /** It has the volume mounted, or hangs. */
+        /** The instance does not release the volume: it has it mounted, or hangs. */
         HOLDS
     }
 
@@ -83,7 +83,7 @@ public record Volume(
         return attachments.stream().filter(it -> it.instance().equals(instance)).findFirst();
     }
 
-    /** As EC2 writes it. */
+    /** The volume's status as EC2 writes it. */
     public String status() {
         return attachments.isEmpty() ? "available" : "in-use";
     }

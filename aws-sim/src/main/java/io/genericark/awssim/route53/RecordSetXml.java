@@ -109,7 +109,7 @@ final class RecordSetXml {
                         .forEach(code -> xml.text(code[0], code[1])));
     }
 
-    /** In the order of Route 53's schema. */
+    /** Writes a record set, with its elements in the order of Route 53's schema. */
     static void write(Xml xml, RecordSet set) {
         xml.element("ResourceRecordSet", () -> {
             xml.text("Name", HostedZone.escaped(set.name())).text("Type", set.type());

@@ -16,7 +16,7 @@ import java.time.temporal.ChronoUnit;
  */
 record Route53Call(Dns dns, ApiRequest request, String id, Xml xml, Instant now, Duration delay) {
 
-    /** Of record sets; pages of hosted zones are smaller. */
+    /** The most record sets on one page; pages of hosted zones are smaller. */
     private static final int LARGEST_PAGE = 300;
 
     private static final int LARGEST_PAGE_OF_ZONES = 100;

@@ -37,7 +37,7 @@ public final class Accounts {
         allowedRegions = Optional.of(Set.copyOf(regions));
     }
 
-    /** Empty if the account is in no organization. */
+    /** The regions that the organization allows; empty if the account is in no organization. */
     public Optional<Set<String>> allowedRegions() {
         return allowedRegions;
     }

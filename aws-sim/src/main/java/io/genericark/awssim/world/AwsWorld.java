@@ -164,7 +164,7 @@ public final class AwsWorld {
         }
     }
 
-    /** The same on the state of this long ago, as far as {@link Outages#readLag} has kept it. */
+    /** Runs a query on a region's state of this long ago, as far as {@link Outages#readLag} has kept it. */
     public <T> T readPast(String region, Duration ago, Function<Region, T> query) {
         return read(
                 region,

@@ -25,7 +25,7 @@ public final class Backbone {
     private final Map<VpcPeeringId, VpcPeering> vpcPeerings = new LinkedHashMap<>();
     private final Duration settling;
 
-    /** Without peerings; {@code settling} is how long a state such as {@code pending} lasts. */
+    /** Creates a backbone without peerings; {@code settling} is how long a state such as {@code pending} lasts. */
     Backbone(Duration settling) {
         this(Map.of(), settling);
     }
@@ -45,7 +45,7 @@ public final class Backbone {
         return copy;
     }
 
-    /** For reading and changing. */
+    /** The VPC peerings, as a map that callers may change. */
     public Map<VpcPeeringId, VpcPeering> vpcPeerings() {
         return vpcPeerings;
     }

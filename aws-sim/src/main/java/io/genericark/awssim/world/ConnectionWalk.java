@@ -17,7 +17,7 @@ import java.util.Optional;
  * applies within its VPC only.
  */
 final class ConnectionWalk {
-    /** Among the ports that clients on Linux and on Windows choose. */
+    /** The source port of simulated connections, from the range that clients on both Linux and Windows use. */
     private static final int CLIENT_PORT = 50_000;
 
     private final DataPlane plane;

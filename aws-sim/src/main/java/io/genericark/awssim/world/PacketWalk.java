@@ -141,7 +141,7 @@ final class PacketWalk {
         return new Border(region.name(), subnet.id(), Direction.EGRESS);
     }
 
-    /** Within one subnet, no ACL applies. */
+    /** Delivers the packet to an interface, and records the subnet borders that it crosses. Within one subnet, no ACL applies. */
     private void deliver(Border from, Region region, NetworkInterface eni) {
         if (!from.subnet().equals(eni.subnet())) {
             borders.add(from);

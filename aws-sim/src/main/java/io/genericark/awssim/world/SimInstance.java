@@ -23,7 +23,7 @@ public record SimInstance(SimRegion region, InstanceId id) {
         return networkInterface().primaryIp();
     }
 
-    /** For {@link AwsWorld#connect}. */
+    /** This instance as a client, for {@link AwsWorld#connect}. */
     public Client client() {
         return new Client.InVpc(region.name(), eniId());
     }

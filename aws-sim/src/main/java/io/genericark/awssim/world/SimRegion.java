@@ -22,7 +22,7 @@ public record SimRegion(AwsWorld world, String name, String account) {
         this(world, name, AwsWorld.ACCOUNT);
     }
 
-    /** The same region, for building in another account. */
+    /** A builder for this region in another account. */
     public SimRegion of(String other) {
         return new SimRegion(world, name, other);
     }

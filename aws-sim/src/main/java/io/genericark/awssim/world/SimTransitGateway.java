@@ -27,7 +27,7 @@ public record SimTransitGateway(SimRegion region, TransitGatewayId id) {
         return attach(vpc, Stream.of(subnets).map(SimSubnet::id).toList());
     }
 
-    /** The same in appliance mode, as an inspection VPC needs it. */
+    /** Attaches a VPC in appliance mode, as an inspection VPC needs it. */
     public TransitAttachmentId attachInApplianceMode(SimVpc vpc, SimSubnet... subnets) {
         return attach(
                 vpc, Stream.of(subnets).map(SimSubnet::id).toList(), Map.of(TransitOptions.APPLIANCE_MODE, "enable"));
@@ -37,7 +37,7 @@ public record SimTransitGateway(SimRegion region, TransitGatewayId id) {
         return attach(vpc, subnets, Map.of());
     }
 
-    /** The gateway is shared with the VPC's account, and its owner accepts the attachment. */
+    /** Attaches a VPC. For one of another account, the gateway is shared first, and its owner accepts the attachment. */
     private TransitAttachmentId attach(SimVpc vpc, List<SubnetId> subnets, Map<String, String> options) {
         TransitAttachmentId attachment = vpc.region()
                 .change(r -> r.attaching()

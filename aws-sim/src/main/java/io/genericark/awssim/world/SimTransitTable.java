@@ -47,7 +47,7 @@ public record SimTransitTable(SimTransitGateway gateway, TransitTableId id) {
         return this;
     }
 
-    /** Its static and propagated routes, in the order of their destinations. */
+    /** The table's static and propagated routes, in the order of their destinations. */
     public List<TransitRoute> routes() {
         return region().read(r -> r.transit().routes(r.transit().table(id)));
     }

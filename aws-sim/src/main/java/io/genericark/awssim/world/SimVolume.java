@@ -17,7 +17,7 @@ public record SimVolume(SimRegion region, VolumeId id) {
         return this;
     }
 
-    /** Encrypts it with a key of its own, or changes who may use that key. */
+    /** Encrypts the volume with a key of its own, or changes who may use that key. */
     public SimVolume encrypt(KmsKey.Access access) {
         region.change(r -> r.storage().encrypt(id, new KmsKey(keyArn(), access)));
         return this;
@@ -28,7 +28,7 @@ public record SimVolume(SimRegion region, VolumeId id) {
         return "arn:aws:kms:" + region.name() + ":" + AwsWorld.ACCOUNT + ":key/of-" + id;
     }
 
-    /** Detaches it by force. */
+    /** Detaches the volume by force. */
     public SimVolume detach(SimInstance instance) {
         region.change(r -> r.storage().detach(id, Optional.of(instance.id()), Detachment.FORCED, Duration.ZERO));
         return this;
@@ -46,7 +46,7 @@ public record SimVolume(SimRegion region, VolumeId id) {
         return this;
     }
 
-    /** Its attachments as they are now. */
+    /** The volume's current attachments. */
     public List<Volume.Attachment> attachments() {
         return region.read(r -> {
             r.storage().settle();

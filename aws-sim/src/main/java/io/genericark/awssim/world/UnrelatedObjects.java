@@ -51,7 +51,10 @@ public final class UnrelatedObjects {
                 .id();
     }
 
-    /** In a route, a firewall's endpoint looks like the gateway endpoint of S3. */
+    /**
+     * Adds a route from a prefix list to an endpoint. It uses a firewall's endpoint, which in a route looks like the
+     * gateway endpoint of S3.
+     */
     private static void routeToEndpoint(SimVpc vpc, PrefixListId list) {
         vpc.oneSubnetOfEachZone().stream().findFirst().ifPresent(subnet -> {
             var endpoint = new RouteTarget.Firewall(vpc.region().subnet(subnet).firewall());

@@ -89,7 +89,7 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
 
     private record Quota(RegionAccess where, String operation) {}
 
-    /** The kit as the runtime creates it. */
+    /** The constructor that the runtime calls. */
     public CrossRegionKit() {
         this(new AwsNode(), Thread::sleep, () -> new RequestBudget(WRITES_AT_ONCE, WRITES_PER_SECOND));
     }
@@ -128,7 +128,7 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
         return new Snapshot(settings.vips(), scope, settings.clients(), seen.topology(), access).write();
     }
 
-    /** Everything that a restore would read, and the paths of packets through it. */
+    /** Reads everything that a restore would read, and checks the paths of packets through it. */
     @Override
     public Health deepCheck(KitContext ctx) throws KitException {
         Observation seen;
@@ -170,7 +170,7 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
         return new WalkReport(settings, topology, access, own(seen).id());
     }
 
-    /** Leaves half of the action's time for what follows. */
+    /** Reads the access rules of these kinds, and leaves half of the action's time for what follows. */
     private AccessRules access(
             KitContext ctx, CrossRegionSettings settings, Observation seen, Set<AccessRules.Kind> kinds)
             throws KitException {

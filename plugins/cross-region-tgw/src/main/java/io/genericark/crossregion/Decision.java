@@ -72,7 +72,7 @@ record Decision(PlanRequest request, Plan plan, List<VipChange> withheld, Topolo
                 .toList();
     }
 
-    /** The result for the kit. */
+    /** Decides what the kit has to change for the observed state, and whether the resource is in service. */
     static Reconciliation<VipChange> reconcile(CrossRegionSettings wanted, Observation seen) {
         if (seen.own().isEmpty()) {
             return Reconciliation.impossible(
@@ -148,7 +148,7 @@ record Decision(PlanRequest request, Plan plan, List<VipChange> withheld, Topolo
                 "attach the interface, or correct the parameters eni and region");
     }
 
-    /** One VIP that arrives is enough to be in service: what keeps another one away is then a remark. */
+    /** The decision as a reconciliation. One VIP that arrives is enough to be in service: what keeps another one away is then a remark. */
     private Reconciliation<VipChange> reconciliation(ServiceState service) {
         boolean leads = service == ServiceState.IN_SERVICE
                 || plan.changes().stream().anyMatch(change -> change.necessity() == Necessity.NEEDED);

@@ -63,7 +63,10 @@ record Examination(CrossRegionSettings wanted, Observation seen) {
         return all;
     }
 
-    /** A pending change does not keep the VIP out of service, and a source/dest check that is off need not be switched off. */
+    /**
+     * The severity of a refused dry run. It is only a warning for a change that can stay pending, and for a source/dest
+     * check that is off already.
+     */
     private static Severity whenRefused(VipChange write, Eni own) {
         boolean mayWait = write instanceof SourceDestCheckOff
                 ? own.sourceDestCheck() == Eni.SourceDestCheck.OFF

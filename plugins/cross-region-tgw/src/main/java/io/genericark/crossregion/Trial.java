@@ -62,7 +62,7 @@ record Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
         return chosen;
     }
 
-    /** A route is created once, and replaced by each takeover. */
+    /** A change, followed by the replacement of the route if it creates one: a route is created once, and replaced by each takeover. */
     private static Stream<VipChange> withReplacement(VipChange change) {
         if (!(change instanceof RouteChange it) || it.from().isPresent()) {
             return Stream.of(change);

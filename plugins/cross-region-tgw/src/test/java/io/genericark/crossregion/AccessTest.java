@@ -67,7 +67,7 @@ final class AccessTest extends KitOnSampleNet {
                 seen.clients());
     }
 
-    /** There and back, for clients in one place. */
+    /** The verdicts of the paths to the VIP and back, for clients in one place. */
     private List<Verdict> verdicts(String clients, String... more) throws KitException {
         String[] parameters =
                 Stream.concat(Stream.of("clients=" + clients), Stream.of(more)).toArray(String[]::new);

@@ -27,7 +27,7 @@ final class Designs {
                 .tgwRoute("tgw-rtb-a", VIP, "tgw-attach-a");
     }
 
-    /** The same with vpc-sandbox, which has a default route to the firewall and a blackhole for the nodes' VPC. */
+    /** Central inspection plus vpc-sandbox, which has a default route to the firewall and a blackhole for the nodes' VPC. */
     static Sketch sandboxBehindFirewall() {
         return centralInspection()
                 .spoke("a", "sandbox", 25)

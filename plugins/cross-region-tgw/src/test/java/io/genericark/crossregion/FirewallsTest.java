@@ -58,7 +58,7 @@ class FirewallsTest {
         return plan.findings().stream().map(PlanFinding::kind).toList();
     }
 
-    /** After the move. */
+    /** Walks the network as it is after the VIP has moved to this interface. */
     private static ReachabilityCheck walk(Sketch sketch, String eni, String... clients) {
         return ReachabilityCheck.of(
                 AppliedPlan.of(sketch.topology(), plan(sketch, eni).changes()),

@@ -29,7 +29,7 @@ record OtherAccount(SimRegion region, String vpc, String subnet, List<String> ta
         return "arn:aws:iam::" + account + ":role/network";
     }
 
-    /** The same in any account, with this many tables in addition to the main one. */
+    /** Attaches a VPC of the given account, with this many tables in addition to the main one. */
     static OtherAccount attachedTo(
             SampleNet.Corner corner, String account, int more, SimUnderTest aws, AwsClients operator) {
         AwsWorld world = aws.sim().world();

@@ -129,7 +129,7 @@ final class Possible {
         return writable;
     }
 
-    /** From how many of the subnets that use a table the owner can be reached at most. */
+    /** The most subnets of a table from which the owner can be reached, with the best choice of route. */
     int most(TableId id) {
         RouteTable table = world.routeTables().stream()
                 .filter(t -> t.id().equals(id))

@@ -159,7 +159,10 @@ class RandomDesignTest {
             }
         }
 
-        /** As an operator would: in the nodes' VPCs, and in each gateway's table that reaches the owner and needs a route for some node. */
+        /**
+         * Routes the VIP as an operator would: in the nodes' VPCs, and in each gateway's table that reaches the owner and
+         * needs a route for some node.
+         */
         private void routeByHand(Predicate<TableId> isDone) {
             PacketOracle oracle = new PacketOracle(world);
             boolean byList = random.nextInt(4) == 0;
@@ -421,7 +424,7 @@ class RandomDesignTest {
                     .collect(Collectors.toSet());
         }
 
-        /** Without some VPCs, and without a region unless its name is empty. */
+        /** The topology as seen without some VPCs, and without the silent region unless its name is empty. */
         private static Topology view(Topology all, Set<VpcId> unread, String silent) {
             Predicate<Place> responds = place -> !place.region().equals(silent);
             List<Tgw> tgws = all.tgws().stream()

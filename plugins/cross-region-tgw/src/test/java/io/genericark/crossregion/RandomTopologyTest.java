@@ -159,7 +159,7 @@ class RandomTopologyTest {
             return List.copyOf(some);
         }
 
-        /** All but what needs several plans; what the topology is in the end. */
+        /** Checks everything that needs only one plan, and returns the topology after that plan. */
         private Topology check(Topology world, Eni owner, Scope scope) {
             Plan plan = plan(world, owner, scope);
             Possible possible = new Possible(world, owner, vip, scope);
@@ -175,7 +175,7 @@ class RandomTopologyTest {
             return end;
         }
 
-        /** In random order, but each after those on which it depends. */
+        /** The changes in random order, but each after those on which it depends. */
         private List<VipChange> inAnyOrder(List<VipChange> changes) {
             List<VipChange> waiting = new ArrayList<>(changes);
             List<VipChange> ordered = new ArrayList<>();

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("ci")
 final class RegionFaultsTest extends KitOnSampleNet {
 
-    /** From A to B: the tables of both, and that of C's gateway. */
+    /** The changes of a move from A to B: the tables of both, and that of C's gateway. */
     private static final int CHANGES = 5;
 
     private SampleNet net;

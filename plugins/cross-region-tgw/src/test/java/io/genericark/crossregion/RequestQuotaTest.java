@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** More tables in one region than EC2 lets be written at once, by a clock that passes only where the kit waits. */
+/** Tests more tables in one region than EC2 lets be written at once, with a clock that advances only where the kit waits. */
 @Tag("ci")
 final class RequestQuotaTest extends KitOnSampleNet {
 

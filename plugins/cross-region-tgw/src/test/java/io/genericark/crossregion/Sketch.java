@@ -388,7 +388,7 @@ final class Sketch {
         return this;
     }
 
-    /** As in a snapshot of the second format. */
+    /** Removes the interfaces of endpoints, which a snapshot of the second format lacks. */
     Sketch withoutEndpointInterfaces() {
         enis.removeIf(eni -> eni.endpoint().isPresent());
         return this;

@@ -70,7 +70,10 @@ record BlockDevices(Path root) {
         return entries(disks, "xvd[a-z]+").isEmpty() ? new Disk.Absent() : new Disk.Unidentifiable();
     }
 
-    /** Where udev runs, the link is what the next resource opens. One from an earlier attachment may lead to another device. */
+    /**
+     * Whether the device exists and, where udev runs, its link leads to it. The next resource opens that link, and one from
+     * an earlier attachment may lead to another device.
+     */
     private boolean isReady(String name, String volume) throws IOException {
         Path device = root.resolve("dev").resolve(name);
         Path link = root.resolve(link(volume).substring(1));
@@ -92,7 +95,10 @@ record BlockDevices(Path root) {
         return uses;
     }
 
-    /** ext4, XFS and btrfs list their devices in /sys/fs, also when the mount is in another namespace or was detached lazily. */
+    /**
+     * Where a device is mounted, if it is. ext4, XFS and btrfs list their devices in /sys/fs, also when the mount is in
+     * another namespace or was detached lazily.
+     */
     private Optional<String> mount(Path block) throws IOException {
         String number = text(block.resolve("dev")).strip();
         for (String line : text(root.resolve("proc/self/mountinfo")).lines().toList()) {

@@ -36,7 +36,7 @@ import org.pf4j.Extension;
 @Extension
 public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> implements Preflight, StandbyCheck {
 
-    /** A restore may have to wait until fencing has stopped the former owner's instance. */
+    /** The kit's description. Its restore timeout allows for waiting until fencing has stopped the former owner's instance. */
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "ebs-volume",
             "0.5.0",
@@ -53,7 +53,7 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
     private final BlockDevices devices;
     private final DetachmentClock detachments;
 
-    /** The kit as the runtime creates it. */
+    /** The constructor that the runtime calls. */
     public EbsVolumeKit() {
         this(new AwsNode(), new BlockDevices(Path.of("/")), Thread::sleep, System::nanoTime);
     }
@@ -100,7 +100,7 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
         return examine(ctx, observed -> examination(ctx, observed).findings(ctx.timeLeft()));
     }
 
-    /** The owner detaches the volume next, so the target refuses the move if it could not attach it. */
+    /** On the target, refuses the move if this node could not attach the volume, because the owner detaches it next. */
     @Override
     public void prepareMove(KitContext ctx) throws KitException {
         if (ctx.move().filter(move -> move.side() == Side.OWNER).isPresent()) {
@@ -141,7 +141,7 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
         return read(ctx, _ -> true);
     }
 
-    /** One call while the volume is here. */
+    /** Reads what a quickCheck needs, which is only one call while the volume is attached here. */
     @Override
     protected ObservedVolume glance(KitContext ctx) throws KitException {
         return read(ctx, observed -> observed.here().isEmpty());

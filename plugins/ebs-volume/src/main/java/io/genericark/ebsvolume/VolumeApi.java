@@ -120,7 +120,7 @@ record VolumeApi(Ec2Calls ec2) {
                         .toList());
     }
 
-    /** An attachment to a resource of an AWS service, such as a Fargate task, names no instance and no device. */
+    /** Converts an attachment. One to a resource of an AWS service, such as a Fargate task, names no instance and no device. */
     private static ObservedVolume.Attachment seen(VolumeAttachment it) {
         return new ObservedVolume.Attachment(
                 Objects.requireNonNullElse(it.instanceId(), "an AWS service"),

@@ -22,7 +22,10 @@ import java.util.Set;
  */
 record VolumeExamination(VolumeSettings wanted, ObservedVolume seen, VolumeApi trial, KeyAccess keys) {
 
-    /** The volume is attached to one instance at most, so most of the calls do not fit its present state. */
+    /**
+     * The codes that a dry run may get: the volume is attached to one instance at most, so most of the calls do not fit its
+     * current state.
+     */
     private static final Set<String> ELSEWHERE = Set.of("VolumeInUse", "InvalidAttachment.NotFound", "IncorrectState");
 
     /** Refuses a planned move after which this node could not attach the volume. What cannot be found out refuses nothing. */

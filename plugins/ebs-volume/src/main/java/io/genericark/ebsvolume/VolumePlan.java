@@ -37,7 +37,7 @@ import java.util.Optional;
  */
 final class VolumePlan {
 
-    /** AWS calls force a last resort, so even a stopped instance gets this time for a normal detachment. */
+    /** The time that even a stopped instance gets for a normal detachment, because AWS calls force a last resort. */
     private static final Duration FORCE_STOPPED_AFTER = Duration.ofSeconds(10);
 
     private final VolumeSettings wanted;

@@ -60,7 +60,7 @@ record VolumeSettings(
         return texts.stream().map(it -> id("instances", "i-", it)).distinct().toList();
     }
 
-    /** Strict, because EC2's filters would take * and ? as wildcards. */
+    /** Validates an id strictly, because EC2's filters would take * and ? as wildcards. */
     private static String id(String parameter, String prefix, String text) {
         if (!text.matches(prefix + "[0-9a-f]{8}([0-9a-f]{9})?")) {
             throw new IllegalArgumentException("parameter " + parameter + ": \"" + text + "\" is not an id: " + prefix

@@ -119,7 +119,7 @@ final class OneZone implements AutoCloseable {
         }
     }
 
-    /** Such as {@code a ATTACHED}; empty if the volume is available. */
+    /** The volume's attachments, such as {@code a ATTACHED}; empty if it is available. */
     List<String> attachments() {
         return volume.attachments().stream()
                 .map(it -> subnet.region()

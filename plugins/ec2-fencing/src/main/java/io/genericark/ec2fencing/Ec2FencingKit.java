@@ -52,7 +52,7 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
     private final AwsNode node;
     private final Pause pause;
 
-    /** The kit as the runtime creates it. */
+    /** The constructor that the runtime calls. */
     public Ec2FencingKit() {
         this(new AwsNode(), Thread::sleep);
     }
@@ -97,7 +97,7 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
         }
     }
 
-    /** The instance was off whatever happens here, and a service may be waiting for that answer. */
+    /** Starts the fenced instance again. A failure is only logged: the instance was off, and a service may be waiting for that answer. */
     private static void start(KitContext ctx, InstanceApi api) {
         try {
             ctx.gate().check();
@@ -172,7 +172,10 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
         return findings;
     }
 
-    /** EC2 accepts a start for which it cannot use a volume's key. The instance then falls back to {@code stopped}. */
+    /**
+     * Checks the KMS keys of the instance's volumes. EC2 accepts a start for which it cannot use one, and the instance then
+     * falls back to {@code stopped}.
+     */
     private List<Finding> keys(KitContext ctx, Ec2FencingSettings settings, InstanceApi api) throws KitException {
         List<String> keys;
         try {

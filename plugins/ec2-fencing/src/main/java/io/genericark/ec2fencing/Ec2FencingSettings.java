@@ -21,7 +21,7 @@ record Ec2FencingSettings(String instance, Shutdown shutdown, boolean startsAgai
     enum Shutdown {
         /** Stops the instance at once, as if its power was cut. */
         HARD,
-        /** EC2 waits some minutes for its operating system, then stops it anyway. */
+        /** EC2 waits some minutes for the operating system to shut down, then stops the instance anyway. */
         GRACEFUL
     }
 

@@ -60,7 +60,10 @@ final class InstanceStop {
         throw new KitException(Kind.INDETERMINATE, api.instance() + " is not yet off", last, "");
     }
 
-    /** EC2 lists a terminated instance for about an hour. Without having seen it before, an empty answer shows nothing. */
+    /**
+     * Counts a read that does not show the instance, and returns whether it counts as gone. EC2 lists a terminated one for
+     * about an hour; if it was never seen, an empty answer shows nothing.
+     */
     private boolean isForgotten() throws KitException {
         if (!listed.contains(api.key())) {
             throw api.unknown(ctx.id());

@@ -105,7 +105,7 @@ final class RoutePlan {
         return new Reconciliation<>(ServiceState.OUT_OF_SERVICE, changes, routes.obstacles(), routes.remarks());
     }
 
-    /** Routes to such an interface would be blackholes. */
+    /** An obstacle if this node's interface is detached or gone, because routes to it would be blackholes. */
     private static Optional<KitException> unusable(ObservedRoutes observed) {
         Interface own = observed.own();
         return switch (own.attachment()) {

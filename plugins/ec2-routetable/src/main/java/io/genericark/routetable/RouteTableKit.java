@@ -52,7 +52,7 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
 
     private final KnownRoutes known = new KnownRoutes();
 
-    /** The kit as the runtime creates it. */
+    /** The constructor that the runtime calls. */
     public RouteTableKit() {
         this(new AwsNode(), Thread::sleep);
     }

@@ -51,7 +51,7 @@ final class RouteTrace {
                 .toList();
     }
 
-    /** AWS refuses a second static route for the same destination. */
+    /** The CLI command that sets the VIP's route: a replacement if there is a static one, because AWS refuses a second. */
     private static String verb(CidrBlock vip, Table table) {
         return table.route(vip)
                         .filter(route -> route.origin() == ObservedRoutes.Origin.STATIC)

@@ -144,7 +144,7 @@ final class VipPlan {
         }
     }
 
-    /** AWS does not allow routes to addresses outside the VPC in a gateway's table. */
+    /** Decides about a table without a route for the VIP. AWS does not allow routes to addresses outside the VPC in a gateway's table. */
     private void decideRouteless(Table table) {
         boolean named = wanted.tables().names(table);
         if (wanted.missing() == Missing.CREATE && (named || table.use() == ObservedRoutes.Use.SUBNETS)) {

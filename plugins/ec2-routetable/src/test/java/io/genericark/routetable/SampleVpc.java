@@ -35,7 +35,7 @@ record SampleVpc(
         return build(ec2, ec2, subnet -> {});
     }
 
-    /** The same where the VPC belongs to one account and the nodes to another one, after the subnets have been shared with it. */
+    /** Builds a VPC that belongs to one account, with nodes in another one, with which {@code share} shares the subnets. */
     static SampleVpc build(Ec2Client ec2, Ec2Client nodes, Consumer<String> share) {
         String vpc = ec2.createVpc(r -> r.cidrBlock("10.0.0.0/16")).vpc().vpcId();
         String gateway = ec2.createInternetGateway(r -> {}).internetGateway().internetGatewayId();
@@ -149,7 +149,7 @@ record SampleVpc(
         return targets(VIP);
     }
 
-    /** The same of another VIP. */
+    /** Where each table routes this VIP; {@code -} if it has no route. */
     List<String> targets(String vip) {
         return tables.stream().map(table -> target(table, vip).orElse("-")).toList();
     }

@@ -39,7 +39,7 @@ record EipExamination(AddressApi api, AddressApi trial) {
         return List.copyOf(findings);
     }
 
-    /** A dry run of the end of an association needs an existing one. */
+    /** The dry runs to make. The one that ends an association is possible only if there is one. */
     private List<DryRuns.Attempt> attempts(Associate it) {
         List<DryRuns.Attempt> attempts = new ArrayList<>();
         attempts.add(new DryRuns.Attempt(
@@ -66,7 +66,7 @@ record EipExamination(AddressApi api, AddressApi trial) {
         }
     }
 
-    /** The primary address is always configured; whether a further one is depends on the operating system. */
+    /** A warning if the operating system lacks the private address. It always has the primary one, but not necessarily a further one. */
     private static Optional<Finding> unconfigured(IpAddress target, ObservedAddresses.Interface own) {
         boolean primary = own.privateIps().getFirst().address().equals(target);
         return primary || target.mayBeHere()

@@ -99,7 +99,10 @@ final class EipPlan {
                 .findFirst();
     }
 
-    /** An address that has lost its tag still works. Without knowing it from before, nobody can tell that it is the one. */
+    /**
+     * The service's state when the name matches no single address. One that has lost its tag still works, but can be
+     * recognised only if it is known from before.
+     */
     private static ServiceState withoutMatch(EipSettings wanted, ObservedAddresses observed) {
         Optional<String> carried = carried(wanted, observed.own());
         if (!observed.matches(wanted.eip()).isEmpty() || carried.isEmpty() || !(wanted.eip() instanceof EipName.Tag)) {

@@ -39,7 +39,7 @@ public final class ElasticIpKit extends Ec2Kit<ObservedAddresses, EipChange> imp
 
     private final KnownAddresses known = new KnownAddresses();
 
-    /** The kit as the runtime creates it. */
+    /** The constructor that the runtime calls. */
     public ElasticIpKit() {
         this(new AwsNode(), Thread::sleep);
     }

@@ -15,14 +15,14 @@ final class Announcers {
 
     private final Map<Ip, Process> running = new ConcurrentHashMap<>();
 
-    /** Adds it, replacing an earlier one for the same address. */
+    /** Keeps an announcer process, and stops an earlier one for the same address. */
     void keep(Ip ip, Process announcer) {
         end(ip);
         running.put(ip, announcer);
         var _ = announcer.onExit().thenAccept(ended -> ended(ip, ended));
     }
 
-    /** Stops it, if there is one. */
+    /** Stops the announcer of this address, if there is one. */
     void end(Ip ip) {
         Process announcer = running.remove(ip);
         if (announcer != null) {

@@ -51,7 +51,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     private final IpRoute2 background;
     private final LostHolders lostHolders;
 
-    /** The kit as the runtime creates it. */
+    /** The constructor that the runtime calls. */
     public IpAddressKit() {
         this(Commands.ofThisMachine(), NetworkAdapters.ofMachine());
     }
@@ -111,7 +111,10 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
         }
     }
 
-    /** A network service that is being restarted takes all addresses off for a moment: this one waits for the interface's own. */
+    /**
+     * Waits briefly for the interface's own address before it restores: a network service that is being restarted takes all
+     * addresses off for a moment.
+     */
     @Override
     public void recover(KitContext ctx) throws KitException {
         IpSettings wanted = IpSettings.of(ctx.parameters());
@@ -239,7 +242,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
         return windows.isPresent() ? windows.get() : IpRoute2.of(ctx, commands, announcers);
     }
 
-    /** Asks the JVM instead, for a node without iproute2. */
+    /** Whether this node has the address, according to the JVM. For a node without iproute2; true if that is unknown. */
     private static boolean isHere(Ip ip) {
         try {
             return NetworkInterface.getByInetAddress(ip.value()) != null;

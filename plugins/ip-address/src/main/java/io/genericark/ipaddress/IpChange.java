@@ -14,7 +14,7 @@ sealed interface IpChange {
 
     /** Whether the kernel checks for another host with the address before it uses it. Linux can do that only for IPv6. */
     enum Detection {
-        /** The kernel checks first, as for any address. */
+        /** The kernel first checks whether another host has the address, as it does for any address. */
         BY_KERNEL,
         /** The address is used immediately. */
         NONE

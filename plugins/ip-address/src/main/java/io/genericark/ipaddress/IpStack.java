@@ -8,7 +8,7 @@ sealed interface IpStack permits IpRoute2, WindowsStack {
 
     ObservedLinks observe() throws KitException;
 
-    /** The caller reads again to learn the result. */
+    /** Adds an address to an interface. The caller reads again to learn the result. */
     void add(IpChange.Add change) throws KitException;
 
     /** Succeeds if the address no longer exists. */

@@ -21,7 +21,7 @@ final class LinksJson {
     private LinksJson() {}
 
     /**
-     * Parses it.
+     * Parses the interfaces from the JSON text.
      *
      * @throws JacksonException if it has another form
      */

@@ -23,7 +23,7 @@ final class LostHolderWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(LostHolderWatch.class);
 
-    /** Linux ignores faster announcements. */
+    /** The pause between two announcements; Linux ignores faster ones. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private static final int SILENT_PROBES = 3;
@@ -63,7 +63,7 @@ final class LostHolderWatch {
         return holder.filter(_ -> isRunning());
     }
 
-    /** The caller has passed the gate. */
+    /** Lets the watch announce the address. The caller must have passed the gate. */
     void keepAnnouncing() {
         isAnnouncing = true;
     }

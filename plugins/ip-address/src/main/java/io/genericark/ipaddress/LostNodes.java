@@ -91,7 +91,10 @@ record LostNodes(Map<String, List<String>> hosts, Optional<String> lastOwner) {
         return new OtherHost(suspects);
     }
 
-    /** Linux also answers here for the IPv4 addresses of its other interfaces, unless {@code arp_ignore} is set. */
+    /**
+     * Whether a node's own addresses answer from this hardware address. Linux also answers here for the IPv4 addresses of
+     * its other interfaces, unless {@code arp_ignore} is set.
+     */
     private static Match compare(IpRoute2 linux, Link link, List<Ip> own, String hardware) throws KitException {
         List<Ip> here = own.stream().filter(link::isOnLink).toList();
         Match match = here.isEmpty() ? Match.UNKNOWN : Match.NO;
@@ -120,7 +123,7 @@ record LostNodes(Map<String, List<String>> hosts, Optional<String> lastOwner) {
         return false;
     }
 
-    /** The last owner first, because it is the most likely. */
+    /** The names of the lost nodes. The last owner comes first, because it is the most likely holder. */
     private List<String> names() {
         return hosts.keySet().stream()
                 .sorted(Comparator.comparing((String name) -> !isLastOwner(name))

@@ -41,7 +41,7 @@ final class NeighbourDiscovery implements AutoCloseable {
     private static final int HARDWARE_BYTES = 6;
     private static final int LONGEST_MESSAGE = 1280;
 
-    /** Receivers drop a message with a lower hop limit, because it has passed a router. */
+    /** The hop limit of each message. Receivers drop one with a lower limit, because it has passed a router. */
     private static final int HOPS = 255;
 
     private static final short AF_INET6 = 10;
@@ -123,7 +123,7 @@ final class NeighbourDiscovery implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** The kernel fills in the checksum. */
+    /** Builds a neighbour discovery message. The kernel fills in the checksum. */
     private byte[] message(byte type, byte flags, Ip target, byte option) throws IOException {
         if (!link.hardware().matches("\\p{XDigit}{2}(:\\p{XDigit}{2}){5}")) {
             throw new IOException(link.name() + " has no Ethernet address");

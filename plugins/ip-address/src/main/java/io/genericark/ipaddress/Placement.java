@@ -88,7 +88,10 @@ sealed interface Placement {
                 .findFirst();
     }
 
-    /** The configured one, else that of the subnet, else the current one of the address, else that of a single address. */
+    /**
+     * The prefix length: the configured one, else that of the subnet, else the current one of the address, else that of a
+     * single address.
+     */
     private static int prefix(IpSettings wanted, Ip ip, Link link) {
         return wanted.prefix()
                 .or(() -> subnet(ip, link))

@@ -159,7 +159,10 @@ final class RestoreRun {
         };
     }
 
-    /** The kernel removes the addresses that are added to the subnet later together with this one, unless told otherwise. */
+    /**
+     * Whether the address is the first of its subnet. The kernel removes those that are added later together with it,
+     * unless told otherwise.
+     */
     private boolean isFirstOfSubnet(Add change) {
         return !ip.isIpv6()
                 && change.prefix() < ip.hostPrefix()
@@ -177,7 +180,10 @@ final class RestoreRun {
         api.takeOff(change);
     }
 
-    /** The kernel does not use it, but it must not remain and be used by mistake. Returns only if it is to be taken from a lost node. */
+    /**
+     * Removes a duplicate address, which the kernel does not use, so that it is not used by mistake later. Returns only if
+     * it is to be taken from a lost node.
+     */
     private void withdraw(Decision now) throws KitException {
         for (IpChange change : now.changes()) {
             if (change instanceof TakeOff it) {
@@ -207,7 +213,7 @@ final class RestoreRun {
                 ifLost + "remove it there, or choose another address");
     }
 
-    /** IPv6: the kernel notifies them as soon as it uses the address, if that was enabled before. */
+    /** For IPv6, tells the kernel in advance to notify the neighbours as soon as it uses the address. */
     private void readyToTell(IpRoute2 linux, String link) throws KitException {
         if (wanted.announcements() > 0 && wanted.duplicateCheck() == Check.ON) {
             ctx.gate().check();

@@ -37,7 +37,7 @@ abstract class IpAddressKitContract extends RecoveryKitContract {
     /** An address in the subnet of both hosts that none has. */
     abstract String vip();
 
-    /** Another one. */
+    /** A VIP that differs from the first one. */
     abstract String secondVip();
 
     /** The prefix length of that subnet. */
@@ -55,7 +55,7 @@ abstract class IpAddressKitContract extends RecoveryKitContract {
         resource = with();
     }
 
-    /** Without duplicate check and announcements, for which the contract tests need not wait. */
+    /** A resource without duplicate check and announcements, so that the contract tests need not wait for those. */
     private ContractContext with(String... parameters) throws KitException {
         return resource("vip", parameters);
     }

@@ -12,7 +12,7 @@ import tools.jackson.core.JacksonException;
 
 class LinksJsonTest {
 
-    /** As iproute2 6.1 writes it, with an interface in each state and an entry without name. */
+    /** Output as iproute2 6.1 writes it, with an interface in each state and an entry without a name. */
     private static final String SAMPLE = """
         [{},
          {"ifindex":1,"ifname":"lo","flags":["LOOPBACK","UP","LOWER_UP"],"operstate":"UNKNOWN","link_type":"loopback",

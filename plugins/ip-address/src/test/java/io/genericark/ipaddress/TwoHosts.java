@@ -34,7 +34,7 @@ final class TwoHosts implements AutoCloseable {
     private final String name = "ark-ip-" + ProcessHandle.current().pid() + "-" + COUNT.incrementAndGet();
     private boolean hasThird;
 
-    /** To be called once before all tests of a class. */
+    /** Requires what the two hosts need from this machine. Call it once before all tests of a class. */
     static void need() {
         String missing = new TwoHosts().missing();
         require(missing.isEmpty(), missing);

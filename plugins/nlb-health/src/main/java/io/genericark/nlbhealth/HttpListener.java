@@ -73,7 +73,7 @@ final class HttpListener implements ProbeListener {
         probed.countDown();
     }
 
-    /** HAProxy asks with OPTIONS by default. */
+    /** The answer to a probe. With roles it also accepts OPTIONS, which HAProxy uses by default. */
     private Role.Answer answerTo(String method, URI uri) {
         if (!method.equals("GET") && !method.equals("HEAD") && !(reply.roles() && method.equals("OPTIONS"))) {
             return new Role.Answer(405, "");

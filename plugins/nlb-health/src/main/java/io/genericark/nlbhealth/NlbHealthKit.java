@@ -58,7 +58,7 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, ReplicaWatche
     private final TargetWatch watch;
     private final Pause pause;
 
-    /** The kit as the runtime creates it. */
+    /** The constructor that the runtime calls. */
     public NlbHealthKit() {
         this(new AwsClients(), System.getenv(), InstantSource.system(), Thread::sleep);
     }
@@ -74,7 +74,7 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, ReplicaWatche
         return DESCRIPTOR;
     }
 
-    /** The port closes with the kit-host. */
+    /** Declares that the resource needs ark, because its port closes with the kit-host. */
     @Override
     public Set<Ability> abilities() {
         return Ability.of(this, Ability.NEEDS_ARK, Ability.ADDRESS);
@@ -106,7 +106,10 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, ReplicaWatche
         close(ctx.tag());
     }
 
-    /** A call that was ordered before a restore may arrive after it. */
+    /**
+     * Answers probes as a standby, unless the resource is in service here: a call that was ordered before a restore may
+     * arrive after it.
+     */
     @Override
     public void watchReplica(KitContext ctx, Replica replica) throws KitException {
         Reply reply = NlbHealthSettings.of(ctx.parameters()).reply();
@@ -131,7 +134,10 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, ReplicaWatche
         return warnings.isEmpty() ? health : Health.healthy(warnings);
     }
 
-    /** Probes are answered with the certificate as it was read last; the next restore reads it again. */
+    /**
+     * A warning if the certificate cannot be read now. Probes are still answered with the one read last, but the next
+     * restore reads it again.
+     */
     private static Optional<String> unusableFiles(Reply reply) {
         try {
             var _ = Tls.of(reply);
@@ -194,7 +200,7 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, ReplicaWatche
                 : replaced(ctx, open, wanted).listener();
     }
 
-    /** Probes are answered as before if the port cannot be opened with the new parameters. */
+    /** Reopens the port with new parameters. If that fails, probes are answered as before. */
     private Open replaced(KitContext ctx, Open before, Reply wanted) throws KitException {
         Optional<Tls> tls = Tls.of(wanted);
         ctx.gate().check();

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** The ports that answer on a standby. Each closes by itself unless it is renewed. Thread-safe; the calls for one resource come one at a time. */
 final class StandbyPorts {
-    /** Long enough for a preflight, which holds up the renewals. */
+    /** How long a standby's port stays open without a renewal: long enough for a preflight, which holds up the renewals. */
     static final Duration VALIDITY = Duration.ofSeconds(10);
 
     private record Open(Reply reply, AtomicReference<Role> role, ProbeListener listener, long renewals) {}
@@ -59,7 +59,7 @@ final class StandbyPorts {
         return Optional.ofNullable(ports.get(tag)).map(Open::reply);
     }
 
-    /** Repeatable. */
+    /** Closes a resource's standby port. Idempotent. */
     void close(String tag) {
         Open open = ports.remove(tag);
         if (open != null) {

@@ -63,7 +63,7 @@ final class TargetWatch {
                 .toList();
     }
 
-    /** A failed read is only a warning, and a restore waits for its check. So a read gets a third of the time. */
+    /** The API with a third of the action's time: a failed read is only a warning, and a restore waits for its check. */
     TargetApi api(KitContext ctx, Group group) throws KitException {
         return TargetApi.of(
                 clients,

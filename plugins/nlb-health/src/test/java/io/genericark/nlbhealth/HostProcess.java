@@ -20,12 +20,12 @@ record HostProcess(Process process) implements AutoCloseable {
     private static final String OPEN = "open";
     private static final String REMOVED = "removed";
 
-    /** Blocks until the resource is in service there. */
+    /** Starts the process, and blocks until the resource is in service there. */
     static HostProcess start(String... parameters) throws IOException {
         return start(List.of(), parameters);
     }
 
-    /** The same, with options of the JVM. */
+    /** Starts the process with these JVM options. */
     static HostProcess start(List<String> options, String... parameters) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(Objects.requireNonNull(System.getProperty("java.home")), "bin", "java")

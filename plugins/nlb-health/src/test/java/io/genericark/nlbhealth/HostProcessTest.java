@@ -25,7 +25,7 @@ class HostProcessTest {
 
     private static final int SLOW = 100;
 
-    /** No bound of time closes anything within a test. */
+    /** JVM options with which no time limit closes a connection within a test. */
     private static final List<String> PATIENT =
             List.of("-Dsun.net.httpserver.maxReqTime=86400", "-Dsun.net.httpserver.idleInterval=86400");
 
@@ -118,7 +118,7 @@ class HostProcessTest {
         }
     }
 
-    /** Some say nothing, and others no more than the beginning. */
+    /** Opens slow connections: some send nothing, and others only the beginning of a request. */
     private void beginSlowly() throws IOException {
         for (int i = 0; i < SLOW; i++) {
             begin(i % 2 == 0 ? "G" : "");

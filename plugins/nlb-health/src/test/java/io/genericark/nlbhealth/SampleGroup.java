@@ -47,7 +47,7 @@ record SampleGroup(ElasticLoadBalancingV2Client elb, String balancer, String arn
         return new SampleGroup(elb, balancer, group);
     }
 
-    /** With its load balancer. */
+    /** Deletes the target group and its load balancer. */
     void delete() {
         elb.deleteLoadBalancer(r -> r.loadBalancerArn(balancer));
         elb.deleteTargetGroup(r -> r.targetGroupArn(arn));

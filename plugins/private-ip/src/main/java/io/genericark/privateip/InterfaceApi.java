@@ -29,7 +29,7 @@ record InterfaceApi(Ec2Calls ec2) {
         return seen(found);
     }
 
-    /** Makes no call if the interface has the address. */
+    /** Finds which interface has the address. Makes no call if this node's own interface has it. */
     Location locate(IpAddress ip, Interface own) throws KitException {
         return own.addresses().contains(ip)
                 ? new Location.Here()

@@ -35,7 +35,7 @@ public final class PrivateIpKit extends Ec2Kit<ObservedInterface, AddressChange>
             new ActionTimeouts(
                     Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(60)));
 
-    /** The kit as the runtime creates it. */
+    /** The constructor that the runtime calls. */
     public PrivateIpKit() {
         this(new AwsNode(), Thread::sleep);
     }

@@ -21,7 +21,7 @@ record OneSubnet(SimUnderTest aws, SimSubnet subnet, SimInstance a, SimInstance 
         return new OneSubnet(aws, subnet, subnet.instance("a", "10.0.1.10"), subnet.instance("b", "10.0.1.11"));
     }
 
-    /** Those of the resource on a node, with changes of the form NAME=VALUE. */
+    /** The parameters of the resource on a node, with changes of the form NAME=VALUE. */
     Map<String, String> parameters(SimInstance node, String... changed) {
         Map<String, String> given =
                 new HashMap<>(Map.of("ip", IP, "endpoint", aws.endpoint().toString(), "imds", imds(node)));

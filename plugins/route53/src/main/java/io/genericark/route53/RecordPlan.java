@@ -42,7 +42,7 @@ final class RecordPlan {
         return new Reconciliation<>(service(to, observed), write(observed, from, to), List.of(), observed.remarks());
     }
 
-    /** Where an alias or a CNAME leads is unknown here: possibly to this node. */
+    /** Whether DNS leads clients to this node. That is unknown for an alias or a CNAME, which may lead here. */
     private static ServiceState service(RecordSet to, ObservedRecords observed) {
         List<RecordSet> answers = observed.records().stream()
                 .filter(record ->

@@ -62,7 +62,7 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
     private final PendingDnsChanges pendingChanges;
     private final ControlRegion region;
 
-    /** The kit as the runtime creates it. */
+    /** The constructor that the runtime calls. */
     public Route53Kit() {
         this(new AwsClients(), System.getenv(), Thread::sleep, ACCOUNT, System::nanoTime);
     }
@@ -204,7 +204,7 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
                 what -> budget.take(ctx.timeLeft(), what));
     }
 
-    /** An endpoint of Route 53 does not serve IAM and STS; one that serves all of AWS, such as a simulator, does. */
+    /** Where to call IAM and STS. An endpoint of Route 53 does not serve them; one that serves all of AWS, such as a simulator, does. */
     private AwsClients.Place placeOfIam(Route53Settings settings) throws KitException {
         return new AwsClients.Place(region.of(settings), settings.endpoint().filter(Route53Kit::servesAll));
     }

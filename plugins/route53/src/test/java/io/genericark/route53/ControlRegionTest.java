@@ -55,7 +55,7 @@ class ControlRegionTest {
         return new ControlRegion(new InstanceMetadata(), environment, () -> 0);
     }
 
-    /** Nobody listens where the metadata service is said to be. */
+    /** Settings whose metadata endpoint is a port at which nothing listens. */
     private static Route53Settings settings(String... parameter) throws KitException {
         Map<String, String> given =
                 new HashMap<>(Map.of("name", "db.example.com", "zone", "example.com", "imds", "http://127.0.0.1:1"));

@@ -60,12 +60,12 @@ public final class AdminJson {
         }
     }
 
-    /** Throws an {@link IllegalArgumentException} or a JacksonException for everything else. */
+    /** Parses a request. Throws an {@link IllegalArgumentException} or a JacksonException for any other line. */
     public static AdminRequest request(String line) {
         return read(line, AdminRequest.class, request -> {});
     }
 
-    /** Throws an {@link IllegalArgumentException} or a JacksonException for everything else. */
+    /** Parses a reply. Throws an {@link IllegalArgumentException} or a JacksonException for any other line. */
     public static AdminReply reply(String line) {
         return read(line, AdminReply.class, EarlierReplies::complete);
     }

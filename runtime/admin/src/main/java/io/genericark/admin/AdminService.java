@@ -27,7 +27,7 @@ public interface AdminService {
      */
     Subscription watch(long afterIndex, Consumer<List<ClusterEvent>> listener);
 
-    /** Ends when closed. */
+    /** A subscription to the node's events, which ends when it is closed. */
     interface Subscription extends AutoCloseable {
         @Override
         void close();

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /** Runs the {@link CommandRunner}, and keeps it from disturbing the node. Thread-safe; blocks. */
 final class CommandRuns {
-    /** Further clients run their commands themselves, so none waits for another. */
+    /** The most commands that the node runs at once. Further clients run theirs themselves, so none waits for another. */
     static final int MOST_AT_ONCE = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(CommandRuns.class);

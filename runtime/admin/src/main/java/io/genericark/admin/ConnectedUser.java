@@ -56,7 +56,7 @@ final class ConnectedUser {
         return new AdminReply.Failed(Failure.NOT_PERMITTED, Message.of(limit, requester(), node.whoMayChange()));
     }
 
-    /** Commands that check a resource ask for the description of its kit first. */
+    /** Whether an operator asks for the description of a kit that a resource uses, as commands that check a resource do first. */
     private boolean isForKitInUse(AdminRequest request) {
         return permission == Permission.OPERATE
                 && request instanceof AdminRequest.OneKit(String name)

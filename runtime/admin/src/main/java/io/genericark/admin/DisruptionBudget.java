@@ -58,7 +58,7 @@ public record DisruptionBudget(ClusterState state, NodeReport report) {
         return voters == 1 || left >= state.majority() ? new Now() : later(node, away, left, voters, unusable);
     }
 
-    /** The nodes that stay need its vote, and the node that is asked may not be one of them. */
+    /** Why the nodes that stay could not use the store. They need its vote, and the node that is asked may not be one of them. */
     private Optional<Unusable> unusableStore(List<ClusterNode> others, List<ClusterNode> away) {
         return others.stream()
                 .filter(other -> !away.contains(other))

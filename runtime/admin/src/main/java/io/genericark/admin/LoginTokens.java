@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 final class LoginTokens {
     static final Duration VALID_FOR = Duration.ofHours(1);
 
-    /** A further one replaces the oldest of that account, so that no user can fill the node's memory. */
+    /** The most tokens of one account. A further one replaces the oldest, so that no user can fill the node's memory. */
     static final int PER_ACCOUNT = 16;
 
     private static final int BYTES = 24;

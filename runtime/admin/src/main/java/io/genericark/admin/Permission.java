@@ -18,7 +18,7 @@ public enum Permission {
      * run, overrides no safety check, and vouches for no node or copy.
      */
     OPERATE(".op", 64, 1 << 14),
-    /** Everything. */
+    /** Every request is allowed. */
     CHANGE("", 64, 1 << 20);
 
     private final String suffix;

@@ -11,7 +11,7 @@ package io.genericark.audit;
  */
 public record AuditEntry(
         long index, long atMillis, String node, String by, String request, Result result, String answer) {
-    /** What became of it. */
+    /** The result of an audited request. */
     public enum Result {
         DONE,
         /** Nothing was done; the answer says why. */

@@ -58,7 +58,7 @@ public final class AuditTrail {
         }
     }
 
-    /** The latest ones since then, in the order in which they were answered. Blocks on the disk. */
+    /** The last {@code count} entries since the given time, in the order in which they were answered. Blocks on the disk. */
     public List<AuditEntry> since(long millis, int count) throws IOException {
         try {
             return disk.submit(() -> read(millis, count)).get(LONGEST_READ_SECONDS, TimeUnit.SECONDS);

@@ -25,7 +25,7 @@ public record RehearsalComparison(RehearsedResource last, SortedSet<String> base
         return of(tag, atMillis, found, found.problems(), keys(found));
     }
 
-    /** A rehearsal that could check less than usual fixes nothing: what was worse stays so. */
+    /** The comparison after one more rehearsal. If that could check less than usual, it fixes nothing: what was worse stays so. */
     RehearsalComparison then(long atMillis, RehearsalFindings found) {
         if (found.unchecked().stream().allMatch(each -> baseline.contains(UNCHECKED + each.what()))) {
             var remaining = new TreeSet<>(keys(found));
@@ -91,7 +91,7 @@ public record RehearsalComparison(RehearsedResource last, SortedSet<String> base
                 current);
     }
 
-    /** A rehearsal that could not ask the kit fixes nothing. */
+    /** The comparison after a rehearsal that could not ask the kit. That fixes nothing. */
     RehearsalComparison skipped(long atMillis) {
         return new RehearsalComparison(
                 new RehearsedResource(
@@ -113,7 +113,7 @@ public record RehearsalComparison(RehearsedResource last, SortedSet<String> base
         return !current.stream().allMatch(key -> isAccepted(key, baseline));
     }
 
-    /** An error that has become a warning is better, not worse. */
+    /** Whether the baseline covers a problem. An error in the baseline also covers the same problem as a warning. */
     private static boolean isAccepted(String key, Set<String> baseline) {
         return baseline.contains(key)
                 || baseline.contains(key.replaceFirst("^" + Severity.WARNING, Severity.ERROR.name()));

@@ -24,7 +24,10 @@ public final class DelayMeter {
     private @Nullable Round lastAnswered;
     private Delays measured = Delays.NONE;
 
-    /** A store does not count: it answers no heartbeats. While a planned stop leaves no majority of the nodes, nothing is measured. */
+    /**
+     * Updates how many answers a round needs. A store does not count: it answers no heartbeats. While a planned stop leaves
+     * no majority of the nodes, nothing is measured.
+     */
     public synchronized void follow(ClusterState state) {
         var staying = state.nodes().values().stream()
                 .filter(node -> node.presence() == MembershipState.JOINED || node.presence() == MembershipState.LOST)

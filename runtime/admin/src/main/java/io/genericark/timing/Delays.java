@@ -20,7 +20,7 @@ public record Delays(
         long pauseMillis,
         long guardLateMillis,
         long outages) {
-    /** A longer silence is a failure, after which services should move. */
+    /** A silence longer than this counts as an outage, after which services should move, and not as a delay. */
     public static final long OUTAGE_MILLIS = 10_000;
 
     public static final Delays NONE = new Delays(0, 0, 0, 0, 0, 0, 0);

@@ -18,7 +18,7 @@ public record TimingAdvice(Timing advised, long neededLeaseMillis, Limit limit) 
 
     /** What decides the advised lease. */
     public enum Limit {
-        /** The worst delay, half as much again, and one more lost heartbeat. */
+        /** The lease follows from the delays: one and a half times the worst one, plus one more lost heartbeat. */
         DELAYS,
         /** The lease is limited by the heartbeat interval: no lease is shorter than three heartbeats. */
         HEARTBEAT,

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From heartbeats to the advice. A round is sent every 250 ms. */
+/** Tests the whole way from heartbeats to the timing advice. A round is sent every 250 ms. */
 class DelaysTest {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");

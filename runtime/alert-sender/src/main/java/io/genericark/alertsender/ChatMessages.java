@@ -21,7 +21,7 @@ final class ChatMessages {
         return json(Map.of("text", withoutMarkup(alert.text(language))));
     }
 
-    /** Slack has three control characters, which it wants as entities. */
+    /** The payload for Slack, with its three control characters escaped as entities. */
     static String slack(Alert alert, Language language) {
         var text =
                 alert.text(language).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");

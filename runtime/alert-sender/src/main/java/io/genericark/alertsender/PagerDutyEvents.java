@@ -15,7 +15,10 @@ final class PagerDutyEvents {
 
     private PagerDutyEvents() {}
 
-    /** PagerDuty drops a {@code resolve} for an alert that it does not know, so an end without a beginning triggers one first. */
+    /**
+     * The events for an alert. PagerDuty drops a {@code resolve} for an alert that it does not know, so an end without a
+     * beginning triggers one first.
+     */
     static List<String> of(Alert alert, Language language, String routingKey) {
         var trigger = event("trigger", alert, routingKey)
                 .set("payload", payload(alert, language))
@@ -27,7 +30,7 @@ final class PagerDutyEvents {
         };
     }
 
-    /** Clusters may share a routing key, and their ids are alike. */
+    /** The common fields of an event. The dedup key includes the cluster, because clusters may share a routing key and have similar ids. */
     private static ObjectNode event(String action, Alert alert, String routingKey) {
         return JsonMapper.shared()
                 .createObjectNode()

@@ -98,7 +98,10 @@ final class SnmpReceiver implements Receiver {
         }
     }
 
-    /** A receiver also answers what it rejects: with an error status, or with a report that names a counter. */
+    /**
+     * Fails unless the answer confirms the notification. A receiver also answers what it rejects: with an error status, or
+     * with a report that names a counter.
+     */
     private static void requireConfirmation(UdpAddress address, @Nullable PDU answer) throws IOException {
         if (answer == null) {
             throw new IOException(address + " does not confirm the notification");
@@ -185,7 +188,7 @@ final class SnmpReceiver implements Receiver {
         return values;
     }
 
-    /** UTF-8, cut between two characters. */
+    /** Encodes a text as UTF-8, truncated between two characters to at most {@code longest} bytes. */
     private static byte[] bytes(String text, int longest) {
         var shorter = text;
         while (shorter.getBytes(StandardCharsets.UTF_8).length > longest) {

@@ -75,7 +75,7 @@ final class SnsReceiver implements Receiver {
                 .build();
     }
 
-    /** SNS refuses everything but short ASCII text. */
+    /** The alert's subject line, reduced to short ASCII text because SNS refuses anything else. */
     private static String subject(Alert alert) {
         var text = (alert.cluster() + " " + alert.line()).replaceAll("[^ -~]+", "?");
         return text.substring(0, Math.min(text.length(), LONGEST_SUBJECT));

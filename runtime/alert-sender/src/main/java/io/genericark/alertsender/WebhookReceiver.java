@@ -24,7 +24,7 @@ import javax.crypto.spec.SecretKeySpec;
 final class WebhookReceiver implements Receiver {
     private static final Duration WITHIN = Duration.ofSeconds(30);
 
-    /** Shorter parts are ordinary words. */
+    /** The shortest part of a URL that is treated as a secret token; shorter parts are ordinary words. */
     private static final int SHORTEST_TOKEN = 6;
 
     private final Config settings;

@@ -46,7 +46,7 @@ public record Alert(
         int sequence,
         boolean announced,
         Diagnostic diagnostic) {
-    /** A summary lists so many alerts at most. */
+    /** The most alerts that a summary lists. */
     static final int MOST_LISTED = 50;
 
     /** Whether the incident goes on. */
@@ -65,7 +65,7 @@ public record Alert(
         CLOSED
     }
 
-    /** The outboxes of earlier versions have no outcome and no diagnostic. */
+    /** Fills in the outcome and the diagnostic, which alerts in the outboxes of earlier versions lack. */
     public Alert {
         alerts = List.copyOf(alerts);
         outcome = Objects.requireNonNullElse(outcome, usualOutcome(kind, state, severity));
@@ -180,7 +180,7 @@ public record Alert(
         return open(alerts).map(Alert::severity).max(Severity::compareTo).orElse(Severity.INFO);
     }
 
-    /** Leaves out the oldest of those that have no counterpart. */
+    /** The alerts that a summary lists. If there are too many, the oldest of those that neither begin nor end an incident are left out. */
     private static List<Alert> listed(List<Alert> alerts) {
         var listed = new ArrayList<Alert>();
         var excess = alerts.size() - MOST_LISTED;
@@ -194,7 +194,7 @@ public record Alert(
         return listed;
     }
 
-    /** Whether it is a beginning, or the end of an incident that had one. */
+    /** Whether the alert is the beginning of an incident, or the end of one that had a beginning. */
     boolean hasCounterpart() {
         return state == State.BEGUN || sequence > 0;
     }
@@ -280,7 +280,7 @@ public record Alert(
         return oneLine(label() + ": " + language.text(diagnostic.statement()));
     }
 
-    /** The line with its number after it, as a summary lists it. */
+    /** The alert's line with its message number after it, as a summary lists it. */
     public String numberedLine(Language language) {
         return numbered(line(language));
     }

@@ -25,7 +25,7 @@ public final class AlertJson {
         return document(alert, Language.ENGLISH);
     }
 
-    /** One line. The field {@code text} is for chats, and the only one that is translated. */
+    /** The alert as one line of JSON. The field {@code text} is for chats, and the only one that is translated. */
     public static String document(Alert alert, Language language) {
         var document = tree(alert, language);
         document.remove(DIAGNOSTIC);
@@ -50,7 +50,7 @@ public final class AlertJson {
         return document;
     }
 
-    /** Throws a {@link JacksonException} for anything else. */
+    /** Parses an alert's document. Throws a {@link JacksonException} for any other text. */
     static Alert read(String document) {
         return MAPPER.readValue(document, Alert.class);
     }

@@ -49,7 +49,7 @@ public final class AlertsFile {
         return reader.found();
     }
 
-    /** What {@link #read} reads as the same destinations; it includes no other file. */
+    /** The destinations as a text that {@link #read} reads back, and that includes no other file. */
     static String text(List<Destination> destinations) {
         return ConfigFactory.empty()
                 .withValue(

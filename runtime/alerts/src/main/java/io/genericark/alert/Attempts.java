@@ -35,7 +35,7 @@ public record Attempts(int failures, String reason, long failingSinceMillis, lon
         return new Attempts(0, "", 0, 0, sent.subList(Math.max(0, sent.size() - SINGLY), sent.size()));
     }
 
-    /** The message has reached some recipients; repeating it would reach those again. */
+    /** Records a message that has reached only some recipients. It is not retried, because those would get it again. */
     public Attempts partly(String why, long now) {
         return new Attempts(0, why, 0, 0, succeeded(now).sentMillis);
     }
@@ -59,7 +59,7 @@ public record Attempts(int failures, String reason, long failingSinceMillis, lon
         return new Attempts(0, "", 0, 0, sentMillis.subList(0, Math.max(0, sentMillis.size() - 1))).succeeded(now);
     }
 
-    /** 0 when there was none. */
+    /** When a message last arrived; 0 if none has. */
     public long lastSuccessMillis() {
         return sentMillis.isEmpty() ? 0 : sentMillis.getLast();
     }

@@ -41,7 +41,10 @@ public record Backlog(Outbox outbox, Destination destination) {
         return Optional.of(new Batch(attempts.failures() > 0 ? Alert.backlog(alerts) : Alert.summary(alerts), parts));
     }
 
-    /** A summary must list every beginning and its end, so more of them wait for the next one. */
+    /**
+     * The waiting alerts that fit into one summary. It must list every beginning and its end, so further ones wait for the
+     * next summary.
+     */
     private static List<Waiting> forOneSummary(List<Waiting> waiting) {
         var parts = new ArrayList<Waiting>();
         var listed = 0;
@@ -55,8 +58,8 @@ public record Backlog(Outbox outbox, Destination destination) {
     }
 
     /**
-     * The oldest. While attempts keep failing, each subject gets a turn, and after a day each incident, so that a message that is always
-     * refused does not hold up the others.
+     * The next single alert, normally the oldest. While attempts keep failing, each subject gets a turn, and after a day
+     * each incident, so that a message that is always refused does not hold up the others.
      */
     private static Waiting single(List<Waiting> waiting, Attempts attempts, long now) {
         if (attempts.failures() < FAILURES_IN_ORDER) {

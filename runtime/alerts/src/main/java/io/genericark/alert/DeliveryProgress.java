@@ -29,7 +29,7 @@ public record DeliveryProgress(long upTo, SortedSet<NoticeId> beyond) {
         return includes(id) ? this : and(new DeliveryProgress(upTo, new TreeSet<>(java.util.Set.of(id))));
     }
 
-    /** What is in any of the two. */
+    /** The union of both: a notice counts as delivered if either has it. */
     public DeliveryProgress and(DeliveryProgress other) {
         var most = Math.max(upTo, other.upTo);
         return new DeliveryProgress(

@@ -44,7 +44,10 @@ public record Destination(
         return level.compareTo(severity) >= 0 && (kinds.isEmpty() || kinds.contains(kind));
     }
 
-    /** People get summaries instead of a flood. A program pairs beginnings and ends by their ids, so it gets every alert. */
+    /**
+     * Whether people read this destination, and so get summaries instead of a flood. A program pairs beginnings and ends by
+     * their ids, so it gets every alert.
+     */
     boolean isForPeople() {
         return switch (type) {
             case MAIL -> true;
@@ -58,12 +61,12 @@ public record Destination(
         return !testInterval.isZero();
     }
 
-    /** The problem that it cannot be reached. */
+    /** The message that this destination cannot be reached. */
     public Message unreached() {
         return Message.of(MessageCode.DESTINATION_UNREACHED, name);
     }
 
-    /** Whom it reaches, without what may be secret in it. */
+    /** The destination's address for display, without what may be secret in it: of a webhook's URL, only the host. */
     public String address() {
         var text = String.join(" ", texts(type.address()));
         if (type != DestinationType.WEBHOOK || SecretParameters.secretIn(text).isPresent()) {

@@ -127,7 +127,7 @@ final class DestinationReader {
         return severity.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Destinations without a name are called like their type. */
+    /** A destination's name. One without a name is named after its type, with a number if that is taken. */
     private String name(ConfigObject written, DestinationType type) {
         var taken = found.stream().map(Destination::name).collect(Collectors.toSet());
         var given = written.get("name");

@@ -14,7 +14,7 @@ public record NoticeId(long index, int code) implements Comparable<NoticeId> {
     private static final Comparator<NoticeId> ORDER =
             Comparator.comparingLong(NoticeId::index).thenComparingInt(NoticeId::code);
 
-    /** @param about is different for each notice of a command */
+    /** @param about a text that tells apart the notices of one command */
     public static NoticeId of(long index, String about) {
         var sum = new CRC32();
         sum.update(about.getBytes(StandardCharsets.UTF_8));

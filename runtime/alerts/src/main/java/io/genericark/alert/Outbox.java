@@ -31,7 +31,7 @@ public record Outbox(Path directory) {
     public enum Box {
         WAITING,
         SENT,
-        /** Given up. */
+        /** The entries whose delivery was given up. */
         FAILED;
 
         String directory() {

@@ -22,7 +22,7 @@ public record OutboxEntry(Origin origin, NoticeId notice, String destination) {
 
     /** What the alert is about. */
     public enum Origin {
-        /** The cluster: only one node sends it. */
+        /** The alert is about the cluster, so only one node sends it. */
         CLUSTER,
         /** The alert is about this node alone. */
         NODE,

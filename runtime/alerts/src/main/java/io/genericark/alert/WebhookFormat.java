@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What a webhook is posted. */
+/** The format of the payload that is posted to a webhook. */
 public enum WebhookFormat {
     JSON,
     TEXT,

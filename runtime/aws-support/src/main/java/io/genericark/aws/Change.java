@@ -17,7 +17,7 @@ public interface Change {
     /** The change as shown to operators: what changes, from what to what, and why. */
     Plannable.Step step();
 
-    /** How much a restore depends on it. */
+    /** How much a restore depends on this change. */
     default Necessity necessity() {
         return Necessity.NEEDED;
     }
@@ -39,7 +39,7 @@ public interface Change {
          * needed; if that fails, the restore succeeds with a warning. A check that finds it missing returns DRIFTED.
          */
         DEFERRABLE,
-        /** A restore makes it too, but the resource is in service without it: a check only warns. */
+        /** A restore makes this change too, but the resource is in service without it: a check only warns. */
         WISHED
     }
 }

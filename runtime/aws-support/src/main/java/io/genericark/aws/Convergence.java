@@ -41,7 +41,7 @@ final class Convergence<S, T extends Change> {
     static final String NOTHING_LEFT = "it is not in service, although nothing is left to change";
 
     private static final int CHECKS_AFTER_WRITING = 2;
-    /** About a minute, for a write that must show before the action can go on. */
+    /** How many reads, about a minute in all, the action waits for a write that must show before it can continue. */
     private static final int CHECKS_BEFORE_GOING_ON = 32;
 
     private static final Duration WAIT_INTERVAL = Duration.ofMillis(500);
@@ -83,7 +83,7 @@ final class Convergence<S, T extends Change> {
         this.pause = pause;
     }
 
-    /** Runs, and first logs what differs: for a repair, after which the cause can no longer be seen. */
+    /** Converges for a repair. It first logs what differs, because the cause can no longer be seen afterwards. */
     void runAndShow() throws KitException {
         Reconciliation<T> plan = observeAndPlan(ctx::timeLeft);
         plan.changes()
@@ -91,7 +91,7 @@ final class Convergence<S, T extends Change> {
         run(plan);
     }
 
-    /** Runs, and also makes the plan's {@linkplain Reconciliation#rewrites rewrites}. */
+    /** Converges for a takeover, which also makes the plan's {@linkplain Reconciliation#rewrites rewrites}. */
     void takeOver() throws KitException {
         takesOver = true;
         run();

@@ -41,7 +41,7 @@ final class ConvergencePass<T extends Change> {
 
     /** Makes one change. */
     interface Write<T> {
-        /** Makes it; calls {@code begun} before anything is sent. */
+        /** Makes the change; calls {@code begun} before anything is sent. */
         void make(T change, Runnable begun) throws KitException;
     }
 
@@ -190,7 +190,10 @@ final class ConvergencePass<T extends Change> {
         }
     }
 
-    /** The change was not sent, so its outcome is certain. The first failure of a chain is kept as a suppressed exception. */
+    /**
+     * The failure of a change that was held back by an earlier one. It was not sent, so its outcome is certain. The first
+     * failure of a chain is kept as a suppressed exception.
+     */
     private static KitException held(String target, KitException before) {
         KitException reason =
                 before.getSuppressed().length > 0 && before.getSuppressed()[0] instanceof KitException first

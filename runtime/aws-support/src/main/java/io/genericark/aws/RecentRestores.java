@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * In memory only. Thread-safe.
  */
 final class RecentRestores {
-    /** AWS advises to expect old answers for some minutes. After that, something else undoes the writes. */
+    /** How long AWS may show an old state, by its own advice. After that, something else must be undoing the writes. */
     private static final Duration LONGEST_LAG = Duration.ofMinutes(5);
 
     private record Start(long epoch, long nanos, boolean confirmed) {}
@@ -24,7 +24,10 @@ final class RecentRestores {
         this.nanos = nanos;
     }
 
-    /** A repetition under the same epoch does not extend the time. When that is over, it starts anew only if a check has seen the resource in service. */
+    /**
+     * Records a restore. A repetition under the same epoch does not extend the time; once that is over, it starts again
+     * only if a check has seen the resource in service.
+     */
     void add(KitContext ctx) {
         byTag.merge(
                 ctx.tag(),

@@ -202,7 +202,10 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         return examine(ctx, trial, plan -> remarks(ctx, plan));
     }
 
-    /** What is unread may pass at any moment, so it is unknown, and not a problem that the cluster keeps. */
+    /**
+     * The plan's remarks as warnings. What was not read may be readable at any moment, so it is unknown, and not a problem
+     * that the cluster keeps.
+     */
     private static List<Finding> remarks(KitContext ctx, Reconciliation<?> plan) {
         return Stream.concat(
                         plan.unread().stream().map(it -> new Finding(Severity.UNKNOWN, "AWS state", it, "")),
@@ -276,7 +279,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         }
     }
 
-    /** The runtime ends a check at its timeout by an interrupt, which by itself names no cause. */
+    /** Adds cause and advice to the failure of a check that the runtime has interrupted at its timeout. */
     private static KitException explained(KitContext ctx, KitException e) {
         return Parallel.isCutOff(e) && ctx.timeLeft().toSeconds() < 1
                 ? new KitException(

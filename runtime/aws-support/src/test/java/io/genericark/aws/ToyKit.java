@@ -79,7 +79,7 @@ public final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put
         return this;
     }
 
-    /** Has one key be written after others. */
+    /** Makes the kit write one key only after the others. */
     ToyKit after(String key, String... others) {
         after.put(key, List.of(others));
         return this;

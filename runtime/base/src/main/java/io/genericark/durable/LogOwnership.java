@@ -24,7 +24,7 @@ public record LogOwnership(
     public enum Entry {
         /** The node has entered the log as one of the first voters, which have no earlier votes to lose. */
         FOUNDER,
-        /** Added by the others to an existing log. */
+        /** The other nodes have added this node to an existing log. */
         ADDED
     }
 

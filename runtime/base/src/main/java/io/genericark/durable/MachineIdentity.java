@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param system the machine id of the operating system, which carelessly cloned machines share; may be empty
  */
 public record MachineIdentity(String product, String system) {
-    /** Zeros, ones, and the default number of some boards. */
+    /** Matches product UUIDs that identify no machine: all zeros, all ones, and the default of some boards. */
     private static final Pattern PLACEHOLDER = Pattern.compile("[0-]*|[f-]*|03000200-0400-0500-0006-000700080009");
 
     /** Reads the identity of this machine. Never fails. */

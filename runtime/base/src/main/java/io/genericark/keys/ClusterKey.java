@@ -18,7 +18,7 @@ public final class ClusterKey {
     /** The shortest key that is accepted. */
     public static final int MIN_CHARACTERS = 32;
 
-    /** Fewer different characters than any random key has, even one of 32 decimal digits. */
+    /** A key with at most this many different characters is guessable. Any random key has more, even one of 32 decimal digits. */
     private static final int FEW_CHARACTERS = 5;
 
     private static final String HMAC = "HmacSHA256";

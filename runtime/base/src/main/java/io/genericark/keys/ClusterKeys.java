@@ -41,7 +41,7 @@ public final class ClusterKeys {
         return inForce.stream().anyMatch(key -> NodeCertificate.isVouchedFor(certificate, key));
     }
 
-    /** Equal for the same keys in the same order, and for no others. It reveals nothing about them. */
+    /** A number that is equal for the same keys in the same order, and for no others. It reveals nothing about them. */
     public static long fingerprint(List<ClusterKey> keys) {
         Mac mac = keys.getFirst().newMac();
         for (ClusterKey key : keys) {
@@ -50,7 +50,7 @@ public final class ClusterKeys {
         return ByteBuffer.wrap(mac.doFinal()).getLong();
     }
 
-    /** The first one. */
+    /** The key that signs, which is the first one in force. */
     public ClusterKey signing() {
         return inForce.getFirst();
     }

@@ -22,7 +22,10 @@ final class NodeKeyManager extends X509ExtendedKeyManager {
         alias();
     }
 
-    /** TLS asks for certificate and private key separately: an alias always stands for the same pair. */
+    /**
+     * The alias of the signing key's certificate. TLS asks for certificate and private key separately, so an alias always
+     * stands for the same pair.
+     */
     private String alias() {
         return aliases.computeIfAbsent(keys.signing(), key -> {
             String alias = "key-" + issued.size();

@@ -15,7 +15,10 @@ public final class JournalStream {
         return isThere(environment, STANDARD_ERROR);
     }
 
-    /** The variable is inherited by processes whose output goes elsewhere, so device and inode must match. */
+    /**
+     * Whether the stream leads to the journal. Processes whose output goes elsewhere inherit the variable, so device and
+     * inode must match.
+     */
     static boolean isThere(Map<String, String> environment, Path stream) {
         var journal = environment.getOrDefault("JOURNAL_STREAM", "");
         if (journal.isEmpty()) {

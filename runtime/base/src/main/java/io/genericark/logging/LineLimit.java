@@ -45,7 +45,7 @@ final class LineLimit {
     private final Map<String, Count> counts = new HashMap<>();
     private long sinceMillis;
 
-    /** What to write now that there is this line. */
+    /** Takes a line and returns the lines to write: the summaries that are due, and the line itself unless it is suppressed. */
     synchronized List<LogLine> take(LogLine line) {
         var now = new ArrayList<>(over(line.atMillis()));
         if (line.source().equals(LogLine.EVENT) || passes(line)) {
@@ -54,13 +54,13 @@ final class LineLimit {
         return now;
     }
 
-    /** What was left out, if the minute is over. */
+    /** The summaries of the suppressed lines if the minute is over; otherwise none. */
     synchronized List<LogLine> over(long nowMillis) {
         var isOver = nowMillis - sinceMillis >= PERIOD_MILLIS || nowMillis < sinceMillis;
         return isOver ? end(nowMillis) : List.of();
     }
 
-    /** What was left out; another minute begins. */
+    /** Returns the summaries of the suppressed lines, and begins another minute. */
     synchronized List<LogLine> end(long nowMillis) {
         var sums = counts.values().stream()
                 .filter(count -> count.leftOut > 0)
@@ -96,7 +96,7 @@ final class LineLimit {
                 counts.size() < MOST_COUNTS || counts.containsKey(key) ? key : "", unseen -> new Count());
     }
 
-    /** The lines of a kit begin with the resource. */
+    /** The resource with which a kit's line begins; empty for any other line. */
     private static String subject(String text) {
         var end = text.indexOf(": ");
         return end > 0 && text.lastIndexOf(' ', end) < 0 ? LogLine.cut(text.substring(0, end), COMPARED) : "";

@@ -81,7 +81,7 @@ public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
         }
     }
 
-    /** What one output cannot do must not end the log. */
+    /** Writes a line to each output. A failure of one output must not end the log. */
     private void write(LogLine line) {
         for (var output : outputs) {
             try {

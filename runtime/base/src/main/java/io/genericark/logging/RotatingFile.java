@@ -53,7 +53,7 @@ public final class RotatingFile {
         this.old = old;
     }
 
-    /** A link may lead to a larger disk: what it leads to is renamed, not the link. */
+    /** Resolves links, because one may lead to a larger disk: rotation renames its target, not the link. */
     private static Path real(Path file) {
         try {
             return file.toRealPath();

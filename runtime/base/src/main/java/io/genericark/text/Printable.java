@@ -19,7 +19,7 @@ public final class Printable {
         return IN_VALUE.matcher(Character.toString(codePoint)).matches();
     }
 
-    /** One line: each run of such characters becomes a space. */
+    /** The text on one line: each run of characters that a terminal would obey becomes a space. */
     public static String of(String text) {
         return IN_VALUE.matcher(text).replaceAll(" ");
     }
@@ -29,7 +29,7 @@ public final class Printable {
         return IN_LINES.matcher(text.replace("\r\n", "\n")).replaceAll(" ");
     }
 
-    /** A document with the same values, in which those that JSON allows as they are have become escapes. */
+    /** A JSON document with the same values, in which the characters that a terminal would obey are escaped. */
     public static String json(String document) {
         return IN_JSON.matcher(document)
                 .replaceAll(found -> Matcher.quoteReplacement(String.format(

@@ -102,7 +102,10 @@ final class ShellCode {
         return at + 1;
     }
 
-    /** A document that goes to another program may be a script. */
+    /**
+     * Handles the here-document after this line and returns the position behind it. One that goes to another program may be
+     * a script, and stays code.
+     */
     private int afterHereDocument(int lineEnd) {
         Matcher end = Pattern.compile("(?md)^\\t*" + delimiter + "$").matcher(text);
         delimiter = "";

@@ -110,7 +110,7 @@ public record SourceCode(Language language, String statements) {
         return code.toString();
     }
 
-    /** A docstring is a string that is a statement by itself. */
+    /** Python code without its docstrings, which are the strings that are statements by themselves. */
     private static String withoutDocstrings(String text) {
         StringBuilder code = new StringBuilder(text);
         int depth = 0;

@@ -42,7 +42,7 @@ public final class UnknownEncodingException extends IOException {
                 "delete it with sed -i 's/\\x00//g' " + quoted(file.toString()));
     }
 
-    /** File and line. */
+    /** The file and the line of the problem. */
     public String place() {
         return place;
     }

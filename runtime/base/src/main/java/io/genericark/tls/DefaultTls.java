@@ -67,7 +67,10 @@ public final class DefaultTls extends SSLContextSpi {
         return now.context();
     }
 
-    /** The client certificate that the properties of Java's own default context name. */
+    /**
+     * The key managers for the client certificate that the {@code javax.net.ssl.keyStore} properties name, as in Java's
+     * default context.
+     */
     private static KeyManager[] clientKeys() throws GeneralSecurityException, IOException {
         var file = Objects.requireNonNullElse(System.getProperty("javax.net.ssl.keyStore"), "");
         if (file.isEmpty()) {

@@ -99,7 +99,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
         }
     }
 
-    /** Outer messages repeat it with the names of classes. */
+    /** The message of the root cause. The outer messages only repeat it with the names of classes. */
     private static String innermostMessage(Throwable failure) {
         var cause = failure.getCause();
         return cause == null ? Objects.toString(failure.getMessage(), failure.toString()) : innermostMessage(cause);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Only chooses proxies; none is connected. */
+/** These tests only choose proxies; they connect to none. */
 class ProxiesTest {
     private static final Map<String, String> VARIABLES = Map.of(
             "HTTPS_PROXY", "http://user:pass@127.0.0.1:1",

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogWriterTest {
-    /** As a disk that does not answer. */
+    /** The blocked output stands for a disk that does not answer. */
     @Test
     void whoLogsNeverWaitsForTheDisk() {
         var answers = new CountDownLatch(1);

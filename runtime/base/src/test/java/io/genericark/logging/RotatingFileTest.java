@@ -43,7 +43,7 @@ class RotatingFileTest {
         }
     }
 
-    /** As by an administrator, or by a logrotate that renames. */
+    /** An administrator may rename the file, and so may logrotate. */
     @Test
     void aFileThatSomebodyRenamesIsFollowedByANewOne() throws IOException {
         var path = dir.resolve("ark.log");

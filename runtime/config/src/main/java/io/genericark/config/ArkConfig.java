@@ -106,7 +106,7 @@ public record ArkConfig(
     /** The guard's settings. Without a watchdog, only the guard itself enforces the end of a lease. */
     public record Guard(Path logFile, long clockJumpMillis, Path sysrqFile, Optional<Path> watchdog) {}
 
-    /** An empty file means standard error, which does not rotate. */
+    /** The log's settings. Without a file it goes to standard error, which does not rotate. */
     public record Log(LogLevel level, Optional<Path> file, LogFormat format, long maxBytes, int keep) {}
 
     /** Where measurements can be read; nowhere if both are empty. */

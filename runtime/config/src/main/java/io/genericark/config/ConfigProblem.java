@@ -17,7 +17,7 @@ public record ConfigProblem(String where, Diagnostic diagnostic) {
         return diagnostic.severity() == Severity.ERROR;
     }
 
-    /** Three lines for the operator. */
+    /** The problem as three lines for the operator: what, why, and what to do. */
     public String text() {
         return text(Language.ENGLISH);
     }

@@ -36,7 +36,7 @@ final class Findings {
         }
     }
 
-    /** File and line where there is one. */
+    /** Where a setting comes from: its file and line, if it has them. */
     static String where(ConfigOrigin origin) {
         String file = origin.filename();
         if (file != null && origin.lineNumber() > 0) {

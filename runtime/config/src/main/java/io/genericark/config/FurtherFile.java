@@ -57,7 +57,7 @@ public final class FurtherFile {
         findings.error(Findings.where(at), what, why, next);
     }
 
-    /** Ends the check. */
+    /** Ends the check of the file, and throws if it has found errors. */
     public void refuseErrors() throws ConfigRefusedException {
         findings.refuseErrors(file);
     }

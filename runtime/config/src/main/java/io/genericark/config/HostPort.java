@@ -62,7 +62,7 @@ public record HostPort(String host, int port) {
         return new InetSocketAddress(address, port);
     }
 
-    /** Equal for all spellings of one numeric address. A name stays as it is. */
+    /** A copy that is equal for all spellings of one numeric address. A host name stays as it is. */
     public HostPort normalized() {
         try {
             return new HostPort(InetAddress.ofLiteral(host).getHostAddress(), port);

@@ -59,7 +59,7 @@ final class KeyFileCheck {
         }
     }
 
-    /** A user who may not read the key must not be told to replace it. */
+    /** The next step for a key file that cannot be read. A user who only lacks the permission must not be told to replace the key. */
     static Message advice(Path file, IOException unreadable) {
         return unreadable instanceof AccessDeniedException
                 ? Message.of("run the command as root, or as the owner of the file")

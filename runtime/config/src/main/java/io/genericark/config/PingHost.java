@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param zone the interface after the {@code %} of a link-local IPv6 address; otherwise empty
  */
 public record PingHost(String text, Optional<InetAddress> address, String zone) {
-    /** The last label of a name is not a number, so a mistyped address is none. */
+    /** Matches a host name. Its last label must not be a number, so that a mistyped address does not pass as a name. */
     private static final Pattern NAME = Pattern.compile("(\\w[-\\w]{0,62}\\.)*(?!\\d+\\.?$)\\w[-\\w]{0,62}\\.?");
 
     /** Matches an IPv4 address, but not its short and octal forms, which programs read differently. */

@@ -38,7 +38,7 @@ final class StoreReader {
         }
     }
 
-    /** An empty list is a problem of its own. */
+    /** Checks that a store has exactly two voting nodes. An empty list of nodes is reported elsewhere. */
     private static void checkNodes(Values values, List<Entry> nodes) {
         long voters = nodes.stream()
                 .filter(node -> node.member().role() == NodeRole.VOTER)

@@ -18,7 +18,7 @@ public record TimingConfig(
         long longestCallMillis,
         long wantedCallMillis) {
 
-    /** The longest call follows from the rest. */
+    /** Creates a timing in which the operator has not set the longest call. */
     public TimingConfig(Timing protocol, long electionMinMillis, long electionMaxMillis, long longestCallMillis) {
         this(protocol, electionMinMillis, electionMaxMillis, longestCallMillis, 0);
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 final class WindowsSettings {
     private WindowsSettings() {}
 
-    /** A service has no console, so the log goes to a file. */
+    /** The defaults that differ on Windows. A service has no console, so the log goes to a file. */
     static Config defaults(Platform platform) {
         Path home = platform.configDirectory();
         return ConfigFactory.parseMap(

@@ -104,7 +104,7 @@ class ConfigFileTest {
         assertThat(load(GOOD).config().pluginsDir()).as("without the launcher").isEqualTo(directory.resolve("plugins"));
     }
 
-    /** As the launcher starts a node of the program in {@code opt/ark}: where jars are installed, and where the program has its own. */
+    /** The plugin directories of a node that the launcher starts from {@code opt/ark}: that of installed jars, and that of the program. */
     private List<Path> plugins(String text) throws Exception {
         System.setProperty("ark.dist", directory.resolve("opt/ark").toString());
         try {

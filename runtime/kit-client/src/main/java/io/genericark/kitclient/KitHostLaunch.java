@@ -61,14 +61,17 @@ public record KitHostLaunch(
                 Path.of(property("java.home"), "bin", "java"), options(settings), jarsFirst(), settings, guard);
     }
 
-    /** A class-data archive covers only the jars at the beginning; directories occur only in development. */
+    /** The class path with its jars first: a class-data archive covers only the leading jars. Directories occur only in development. */
     private static String jarsFirst() {
         return Arrays.stream(ClassPath.forChildren().split(File.pathSeparator, -1))
                 .sorted(Comparator.comparing(entry -> !entry.endsWith(".jar")))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** A small kit-host runs every kind of kit, too, but takes longer to load the first one of the others. */
+    /**
+     * The kit-host's JVM options. With those of a small kit-host it still runs every kind of kit, but loads the first one
+     * of another kind more slowly.
+     */
     private static List<String> options(HostSettings settings) {
         List<String> options = new ArrayList<>(JVM_OPTIONS);
         options.addAll(JavaOptions.inherited());

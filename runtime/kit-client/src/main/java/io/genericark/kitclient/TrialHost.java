@@ -150,7 +150,7 @@ public final class TrialHost implements AutoCloseable {
     }
 
     /**
-     * Starts one.
+     * Starts a kit-host for a trial in this place.
      *
      * @throws IOException when the process cannot be started
      */
@@ -166,7 +166,7 @@ public final class TrialHost implements AutoCloseable {
                         place.plugins(), Optional.empty(), signatures, PluginDirectories.Loading.INSPECTED));
     }
 
-    /** Starts one that stands in for a node, without a lease: its actions may not write. */
+    /** Starts a kit-host that stands in for a node, without a lease: its actions may not write. */
     public static TrialHost readOnly(Place place, String node, List<String> jvmOptions) throws IOException {
         return new TrialHost(place, PluginDirectories.only(place.plugins()), node, jvmOptions);
     }
@@ -177,7 +177,6 @@ public final class TrialHost implements AutoCloseable {
         return host;
     }
 
-    /** The process. */
     public long pid() {
         return client.pid();
     }
@@ -278,7 +277,10 @@ public final class TrialHost implements AutoCloseable {
         private volatile Consumer<FromHost.LogLine> listener = _ -> {};
         private int timeouts;
 
-        /** A node goes on with its other kits while one loads slowly; a trial of one kit has to wait. */
+        /**
+         * Completes once no kit is still to be loaded. A node continues with its other kits while one loads slowly, but a
+         * trial of one kit has to wait.
+         */
         @Override
         public void onReady(FromHost.Ready said) {
             if (said.refused().stream().anyMatch(file -> file.cause() == RefusedFile.Cause.PYTHON_STARTING)) {

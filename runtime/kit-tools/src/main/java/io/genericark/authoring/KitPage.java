@@ -20,7 +20,6 @@ public final class KitPage {
 
     private KitPage() {}
 
-    /** Returns the page. */
     public static String of(KitInfo kit) {
         KitDescriptor said = kit.descriptor();
         StringBuilder page = new StringBuilder("# " + said.name() + "\n\n");

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 /** A temporary directory that is deleted with its content when closed. */
 public record Scratch(Path directory) implements AutoCloseable {
 
-    /** Creates one. */
     public static Scratch make() throws IOException {
         return new Scratch(Files.createTempDirectory("ark-kit-"));
     }

@@ -81,7 +81,7 @@ public final class TrialRun implements AutoCloseable {
         };
     }
 
-    /** The gate is closed for an action whose purpose is not to change something: a quickCheck repairs nothing. */
+    /** Runs an action. The gate is closed unless its purpose is to change something: a quickCheck repairs nothing. */
     public FromHost.Finished run(Target target, KitAction action, Duration timeout)
             throws TrialHost.Lost, InterruptedException {
         return host.run(new ActionRequest(

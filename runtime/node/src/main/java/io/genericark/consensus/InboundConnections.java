@@ -34,7 +34,7 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
     private final List<ListeningChannel> listening = new CopyOnWriteArrayList<>();
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
-    /** @param alsoAt further addresses */
+    /** @param alsoAt further addresses to listen on, in addition to that of the server */
     InboundConnections(ClusterKeys keys, List<InetSocketAddress> alsoAt) {
         this.keys = keys;
         this.alsoAt = alsoAt;

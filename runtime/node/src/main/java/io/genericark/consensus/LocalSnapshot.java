@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 final class LocalSnapshot {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSnapshot.class);
 
-    /** Every write to a passive voter needs several copies of its snapshot and its log in memory. */
+    /** The largest state and log with which a passive voter can be used: each write to it needs several copies of both in memory. */
     private static final long MAX_BYTES = 4 * 1024 * 1024;
 
     private final RaftServer.Division division;

@@ -55,7 +55,7 @@ final class LogHandover {
         refusals.set(0);
     }
 
-    /** The voter has refused its vote to this peer, since its own log is newer. */
+    /** Records that the voter has refused this peer its vote because its own log is newer. After several refusals, fetches that log. */
     void logIsNewer(RaftGroupId group) {
         if (refusals.incrementAndGet() >= REFUSALS && running.compareAndSet(false, true)) {
             Thread.ofVirtual().name("ark-consensus-handover").start(() -> {

@@ -188,7 +188,7 @@ final class MachineAdapter extends BaseStateMachine {
         events.ended("consensus has shut itself down; see the log for the cause", null);
     }
 
-    /** Ratis closes the machine last, also after failures that it reports in no other way. */
+    /** Reports the end of consensus. Ratis closes the machine last, also after failures that it reports in no other way. */
     @Override
     public void close() throws IOException {
         events.ended("consensus has stopped its state machine", null);

@@ -17,7 +17,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
-/** Ratis' gRPC for all peers. A {@link PassiveVoter} gets its log by Ratis' plain, blocking appender. */
+/** Creates Ratis' gRPC transport for all peers. A {@link PassiveVoter} gets its log by Ratis' plain, blocking appender. */
 final class PassiveRpcFactory implements ServerFactory, ClientFactory {
     private final GrpcFactory grpc;
     private final PassiveVoters voters;

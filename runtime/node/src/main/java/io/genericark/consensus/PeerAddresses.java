@@ -85,7 +85,7 @@ final class PeerAddresses extends NameResolverProvider {
             this.path = path;
         }
 
-        /** Certificates are checked by the cluster key, not by name. */
+        /** Returns a constant, because certificates are checked by the cluster key, not by name. */
         @Override
         public String getServiceAuthority() {
             return SCHEME;

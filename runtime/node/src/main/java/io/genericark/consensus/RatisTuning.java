@@ -48,7 +48,7 @@ final class RatisTuning {
         };
     }
 
-    /** All voters. */
+    /** All voters as Ratis peers: the nodes, and the passive voter if there is one. */
     static List<RaftPeer> peers(ConsensusSettings settings) {
         return Stream.concat(
                         nodes(settings).stream(),
@@ -56,7 +56,7 @@ final class RatisTuning {
                 .toList();
     }
 
-    /** The voters with an address. */
+    /** The voters that are nodes, and so have an address, as Ratis peers. */
     static List<RaftPeer> nodes(ConsensusSettings settings) {
         return settings.peers().stream().map(peer -> peer(settings, peer.id())).toList();
     }

@@ -41,7 +41,11 @@ final class SnapshotTrigger {
         sizeInSnapshot = size;
     }
 
-    /** @param size of the state after the entry */
+    /**
+     * Counts an applied entry, and requests a snapshot when enough has changed.
+     *
+     * @param size the size of the state after the entry
+     */
     void applied(int entryBytes, long size) {
         bytesSinceSnapshot += entryBytes;
         if (bytesSinceSnapshot + Math.max(0, sizeInSnapshot - size) > everyBytes

@@ -91,7 +91,7 @@ public final class VoterSet {
                 appendEntry);
     }
 
-    /** Makes these the passive voters, and leaves the nodes as they are. Otherwise like {@link #change}. */
+    /** Replaces the passive voters and leaves the nodes as they are, in the way that {@link #change} replaces the nodes. */
     public void changePassive(Set<PeerId> voters, Runnable appendEntry) throws IOException {
         change(
                 Stream.concat(

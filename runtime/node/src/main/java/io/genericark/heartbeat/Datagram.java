@@ -69,7 +69,7 @@ public sealed interface Datagram {
     enum NackReason {
         /** The log says that this incarnation is lost, stopped or replaced. */
         INCARNATION_OVER,
-        /** Temporarily. */
+        /** The voter cannot promise anything at the moment; it may acknowledge a later heartbeat. */
         NO_PROMISE
     }
 
@@ -77,9 +77,9 @@ public sealed interface Datagram {
     enum Standing {
         /** The sender has no log: its state directory is empty. */
         EMPTY,
-        /** One, but it knows no leader. */
+        /** The sender has a log, but knows no leader. */
         WITHOUT_LEADER,
-        /** One, and it knows the leader. */
+        /** The sender has a log, and knows the leader. */
         WITH_LEADER
     }
 
@@ -88,7 +88,7 @@ public sealed interface Datagram {
         NONE,
         /** The sender has entered the log as one of the cluster's first voters. */
         AS_FOUNDER,
-        /** The voters have removed it, and add it again once it has joined. */
+        /** The voters have removed the receiver, and add it again once it has joined. */
         TO_BE_ADDED,
         /** The sender cannot enter the log, because the cluster has no node of its name. An operator can add it. */
         NOT_A_NODE

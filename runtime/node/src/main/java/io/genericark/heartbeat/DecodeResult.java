@@ -13,6 +13,6 @@ sealed interface DecodeResult {
         }
     }
 
-    /** Anything else. */
+    /** The datagram was not accepted, for this cause. */
     record Dropped(DropCause cause) implements DecodeResult {}
 }

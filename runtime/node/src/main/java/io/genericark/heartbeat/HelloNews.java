@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** {@link PeerNews} in hellos. */
+/** Implements {@link PeerNews} by carrying the news in hellos. */
 final class HelloNews implements PeerNews {
     private final Map<String, Hello> newest = new HashMap<>();
     private String own = "";
@@ -43,7 +43,7 @@ final class HelloNews implements PeerNews {
         return hello.build().version().isEmpty() ? hello : hello.with(own);
     }
 
-    /** A hello without a version has no news either: its sender does not know yet what this node reads. */
+    /** Keeps a peer's newest hello. One without a version has no news either: its sender does not know yet what this node reads. */
     synchronized void hear(Hello hello) {
         if (!hello.build().version().isEmpty()) {
             newest.merge(hello.from(), hello, (last, next) -> isOlder(next, last) ? last : next);

@@ -14,7 +14,7 @@ public interface PeerNews {
     /** The news of one incarnation of a peer. */
     record News(long incarnation, String text) {}
 
-    /** Tells this from now on. */
+    /** Sets this node's news, which its peers receive from now on. */
     void tell(String text);
 
     /** The newest news of each peer that holds the same log. */

@@ -23,7 +23,7 @@ import tools.jackson.core.JacksonException;
 
 /** One file of operations. Reads it line by line, because a node has little memory. */
 record HistoryFile(Path path) {
-    /** Damaged bytes become characters that no document contains, and damage only their line. */
+    /** Opens the file leniently: invalid bytes become replacement characters, and so damage only their own line. */
     private BufferedReader open() throws IOException {
         return new BufferedReader(new InputStreamReader(Files.newInputStream(path), UTF_8));
     }
@@ -68,7 +68,7 @@ record HistoryFile(Path path) {
         }
     }
 
-    /** The last of these operations, and what is damaged. */
+    /** Finds the last {@code count} wanted operations, and the gaps, which include damaged lines. */
     History find(Predicate<Operation> wanted, UnaryOperator<Operation> part, int count) {
         var operations = new ArrayDeque<Operation>();
         var gaps = new ArrayList<HistoryGap>();

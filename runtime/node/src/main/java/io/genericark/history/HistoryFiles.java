@@ -147,7 +147,7 @@ public final class HistoryFiles implements HistoryStore {
         }
     }
 
-    /** 0 for all other files. */
+    /** The number in the name of a history file; 0 for any other file. */
     private static int number(Path file) {
         var found = NAME.matcher(String.valueOf(file.getFileName()));
         return found.matches() ? Integer.parseInt(Objects.requireNonNull(found.group(1))) : 0;

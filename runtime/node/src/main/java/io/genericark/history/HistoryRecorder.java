@@ -48,7 +48,7 @@ public final class HistoryRecorder implements AutoCloseable {
     /** The most entries that wait while the disk accepts no writes. Later ones become a gap, because the first ones show the cause. */
     static final int MOST_WAITING = 500;
 
-    /** Each command that waits keeps a state of the cluster in memory. */
+    /** The most commands that wait to be turned into operations. Each one keeps a state of the cluster in memory. */
     private static final int MOST_COMMANDS = 16;
 
     private final HistoryStore store;
@@ -99,7 +99,7 @@ public final class HistoryRecorder implements AutoCloseable {
                 this::write, WRITE_EVERY_MILLIS, WRITE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** A command of the log was applied on this node. */
+    /** Queues a command that was applied on this node, so that operations are derived from it. */
     public synchronized void applied(AppliedCommand applied) {
         commands.add(applied);
         if (commands.size() >= MOST_COMMANDS) {
@@ -225,7 +225,7 @@ public final class HistoryRecorder implements AutoCloseable {
                 Message.of("free space in ark.node.state-dir, or check its disk and permissions")));
     }
 
-    /** What keeps this node from writing. */
+    /** The problem that keeps this node from writing its history, if there is one. */
     public synchronized List<Diagnostic> problems() {
         return problem.stream().toList();
     }

@@ -235,7 +235,7 @@ public enum Metric {
         return help;
     }
 
-    /** The names of its labels, without {@code cluster}. */
+    /** The names of the metric's labels, without {@code cluster}. */
     public List<String> labels() {
         return labels;
     }

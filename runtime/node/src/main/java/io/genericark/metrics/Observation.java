@@ -25,7 +25,7 @@ public record Observation(
         paths = List.copyOf(paths);
     }
 
-    /** The metrics that follow from it. */
+    /** The metrics that follow from this observation. */
     public MetricSnapshots metrics() {
         var series = new Series(cluster);
         new NodeSeries(this, series).add();

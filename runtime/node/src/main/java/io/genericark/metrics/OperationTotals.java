@@ -30,7 +30,7 @@ public final class OperationTotals {
 
     private record Key(Tag hierarchy, OperationKind kind) {}
 
-    /** How many there were, and how long all of them took. */
+    /** The number of operations, and the time that they took together. */
     record Total(long count, long millis) {
         private static final Total NONE = new Total(0, 0);
 
@@ -44,7 +44,7 @@ public final class OperationTotals {
         this.sinceMillis = sinceMillis;
     }
 
-    /** A command of the log was applied on this node. */
+    /** Updates the totals with a command that was applied on this node. */
     public synchronized void applied(AppliedCommand applied) {
         if (open.index() != applied.before().index()) {
             open = HistoryMachine.resume(open, applied.before(), applied.atMillis())

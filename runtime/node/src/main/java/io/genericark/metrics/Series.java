@@ -39,7 +39,7 @@ final class Series {
         addPoint(metric, (double) value, 0, labels);
     }
 
-    /** Adds 1 if it is so, otherwise 0. */
+    /** Adds a sample whose value is 1 for true and 0 for false. */
     void addFlag(Metric metric, boolean isSo, Object... labels) {
         add(metric, isSo ? 1 : 0, labels);
     }
@@ -119,7 +119,7 @@ final class Series {
         };
     }
 
-    /** The library appends the suffix of the kind itself. */
+    /** The metric's metadata, with the suffix removed from its name because the library appends that itself. */
     private static MetricMetadata metadata(Metric metric, String suffix) {
         var title = metric.title();
         return new MetricMetadata(title.substring(0, title.length() - suffix.length()), metric.help());

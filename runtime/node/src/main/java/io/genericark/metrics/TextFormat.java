@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 enum TextFormat {
     /** The OpenMetrics format, for clients that ask for it, as Prometheus does. */
     OPEN_METRICS,
-    /** The older one, which everybody reads. */
+    /** The older text format of Prometheus, which every client reads. */
     PROMETHEUS;
 
     private ExpositionFormatWriter writer() {

@@ -66,7 +66,7 @@ public final class AgentService {
         return "The service ark is installed. Next: " + (isSetUp ? "net start ark" : "ark init");
     }
 
-    /** Elsewhere, as in a new directory of the root of a drive, every user can replace a program. */
+    /** Refuses a program outside Program Files: elsewhere, as in a new directory at the root of a drive, every user could replace it. */
     private static void requireProtected(Path program) throws IOException {
         var protectedPlace = Path.of(Objects.requireNonNullElse(System.getenv("ProgramFiles"), "C:\\Program Files"));
         if (!program.toAbsolutePath().normalize().startsWith(protectedPlace)) {

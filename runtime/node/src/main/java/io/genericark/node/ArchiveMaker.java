@@ -62,7 +62,10 @@ final class ArchiveMaker {
         }
     }
 
-    /** The largest come last, because a small machine may lack the memory to make them. */
+    /**
+     * The processes for which this node needs class archives. The largest come last, because a small machine may lack the
+     * memory for them.
+     */
     private List<Role> needed() {
         return settings.members().get(settings.self()) == NodeRole.WITNESS
                 ? List.of(Role.SHELL, Role.AGENT)

@@ -58,7 +58,7 @@ public final class ArkNode implements AutoCloseable {
     private final RebootTurn turn;
     private volatile @Nullable MonitoringWiring running;
 
-    /** How a node is at one moment. */
+    /** A node's state, report and view at one moment. */
     record Snapshot(ClusterState state, NodeReport report, NodeView view) {}
 
     private ArkNode(NodeSettings settings) throws IOException {
@@ -150,7 +150,6 @@ public final class ArkNode implements AutoCloseable {
         return delays;
     }
 
-    /** How this node is now. */
     Snapshot snapshot() {
         var monitoring = Objects.requireNonNull(running, "not started");
         return new Snapshot(node.state(), monitoring.report(), monitoring.view().get());

@@ -107,7 +107,10 @@ public final class ConfiguredNode {
         return all;
     }
 
-    /** The program's jars are recognised also where {@code ark.plugins-dir} has copies of them. */
+    /**
+     * The signature policy, if certificates are configured. It recognises the program's jars also where
+     * {@code ark.plugins-dir} has copies of them.
+     */
     private static Optional<SignaturePolicy> signatures(ArkConfig config) {
         var certificates = config.kits().trustedCertificates();
         var shipped = Optional.ofNullable(System.getProperty("ark.dist")).map(dist -> Path.of(dist, "plugins"));

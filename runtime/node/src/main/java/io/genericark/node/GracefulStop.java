@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Blocks.
  */
 record GracefulStop(ServiceManager manager, Systemctl systemctl) {
-    /** A stop takes no longer, unless a resource is still being removed. */
+    /** The longest time that a stop takes, unless a resource is still being removed. */
     static final Duration HANDOVER = Duration.ofMinutes(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(GracefulStop.class);
@@ -72,7 +72,7 @@ record GracefulStop(ServiceManager manager, Systemctl systemctl) {
         LOG.warn("resources have not moved within {} s; releasing them", waited.toSeconds());
     }
 
-    /** Each action has a timeout of its own. */
+    /** Whether the node is removing a resource or waits for its turn to reboot. Each action has a timeout of its own. */
     private static boolean isBusy(ArkNode node) {
         return node.rebootTurn().waitsFor().isPresent()
                 || node.snapshot().view().locals().values().stream()

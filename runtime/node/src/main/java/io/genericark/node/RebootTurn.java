@@ -25,7 +25,7 @@ final class RebootTurn implements Ports.Log {
     /** Machines that reboot by the clock do so in the same second: each begins this much later than the one before. */
     private static final Duration APART = Duration.ofSeconds(1);
 
-    /** A node that is just back needs some time until it can take services. */
+    /** The time that a node which has just come back gets before it is expected to take services. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
 
     private final NodeId self;
@@ -70,7 +70,10 @@ final class RebootTurn implements Ports.Log {
         };
     }
 
-    /** The last step of a stop is the end of this node's vote. The core proposes it again and again. */
+    /**
+     * Passes a command on, but holds back the one that ends this node's vote until it may reboot. The core keeps proposing
+     * that command.
+     */
     @Override
     public void propose(Command command) {
         if (!(command instanceof Command.Leave) || waitsFor().isEmpty()) {

@@ -27,7 +27,7 @@ final class ServiceNotices {
 
     private static final Duration LONGEST_START = Duration.ofSeconds(30);
 
-    /** Signs of life within the time that the service manager waits for one. */
+    /** How many signs of life are sent within the service manager's watchdog timeout. */
     private static final int SIGNS = 4;
 
     private final ServiceManager manager;
@@ -83,7 +83,7 @@ final class ServiceNotices {
                         >= seen.state().majority();
     }
 
-    /** Each step of the loop makes a new view, and the loop takes one with each heartbeat at least. */
+    /** Sends a sign of life if one is due and the loop has made a new view, which it does at least with each heartbeat. */
     @SuppressWarnings("ReferenceEquality")
     private void showLife(NodeView view, Duration every) {
         var now = bootNanos.getAsLong();

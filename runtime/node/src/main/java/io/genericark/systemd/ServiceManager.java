@@ -23,7 +23,10 @@ public final class ServiceManager {
     private static final String WATCHDOG = "WATCHDOG_USEC";
     private static final String WATCHDOG_OF = "WATCHDOG_PID";
 
-    /** The last two name directories of the unit, which a service that a kit starts could take for its own. */
+    /**
+     * The variables of the service manager. The last two name directories of the unit, which a service that a kit starts
+     * could take for its own.
+     */
     private static final List<String> VARIABLES =
             List.of(SOCKET, WATCHDOG, WATCHDOG_OF, "RUNTIME_DIRECTORY", "STATE_DIRECTORY");
 
@@ -37,7 +40,7 @@ public final class ServiceManager {
         void send(String address, String text) throws IOException;
     }
 
-    /** @param variables those that it has set for this process */
+    /** @param variables the environment variables that the service manager has set for this process */
     public ServiceManager(Map<String, String> variables, Socket socket) {
         this.variables = Map.copyOf(variables);
         this.socket = socket;

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param program a path, or a name in PATH
  */
 public record Systemctl(String program) {
-    /** Exists where systemd runs: sd_booted(3). */
+    /** A directory that exists only where systemd runs; see sd_booted(3). */
     private static final Path BOOTED = Path.of("/run/systemd/system");
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);

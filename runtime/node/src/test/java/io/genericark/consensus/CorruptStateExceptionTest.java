@@ -279,7 +279,7 @@ class CorruptStateExceptionTest {
         });
     }
 
-    /** Not the last byte that is set: a checksum may end in zeros. */
+    /** The offset at which the last record ends. That may be beyond the last non-zero byte, because a checksum may end in zeros. */
     private static int endOfLastRecord(byte[] log) {
         int end = log.length;
         while (log[end - 1] == 0) {
@@ -313,7 +313,7 @@ class CorruptStateExceptionTest {
         return only(files.resolve("sm"), "snapshot\\.\\d+_\\d+");
     }
 
-    /** The one with the highest index, if there are several. */
+    /** The file whose name matches; if there are several, the one with the highest index. */
     private static Path only(Path directory, String name) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> directory.relativize(file).toString().matches(name))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("ci")
 class FollowerAppenderTest {
-    /** With a regular heartbeat for each, they would take two minutes. */
+    /** So many commands that they would take two minutes if each waited for a regular heartbeat. */
     private static final int COMMANDS = 60;
 
     @Test

@@ -32,7 +32,10 @@ public final class Trio implements AutoCloseable {
     public static final Duration LIMIT = Duration.ofSeconds(60);
     static final ClusterKey KEY = ClusterKey.of("the key of the three peers in this test");
 
-    /** Its own: addresses are looked up by group, so what is left of an earlier test's peers would otherwise reach these. */
+    /**
+     * A group id for this trio alone: addresses are looked up by group, so what is left of an earlier test's peers would
+     * otherwise reach these.
+     */
     private final UUID group = UUID.randomUUID();
 
     private final Path root;
@@ -60,7 +63,7 @@ public final class Trio implements AutoCloseable {
         return new Trio(root, snapshotEvery, List.of("n1", "n2", "n3"), UnaryOperator.identity());
     }
 
-    /** Only two of them, with settings that differ each time that one is started. */
+    /** A group of only two peers, whose settings {@code special} adjusts at each start. */
     public static Trio ofTwo(Path root, int snapshotEvery, UnaryOperator<ConsensusSettings> special)
             throws IOException {
         return new Trio(root, snapshotEvery, List.of("n1", "n2"), special);
@@ -110,7 +113,7 @@ public final class Trio implements AutoCloseable {
         reach(addresses);
     }
 
-    /** From now on, all peers use these addresses. */
+    /** Makes all running peers use these addresses. */
     void reach(Map<PeerId, List<InetSocketAddress>> addresses) {
         running.values().forEach(each -> each.addresses(addresses));
     }
@@ -163,7 +166,7 @@ public final class Trio implements AutoCloseable {
                 keys(self));
     }
 
-    /** As each peer's key file holds them. */
+    /** The cluster keys of a peer, which stand for its key file. */
     public ClusterKeys keys(PeerId peer) {
         return keys.computeIfAbsent(peer, each -> ClusterKeys.of(KEY));
     }

@@ -111,7 +111,7 @@ class DatagramCodecTest {
         assertThat(receiver.decode(ahead.encode("node-b", HEARTBEAT))).isEqualTo(new Accepted(HEARTBEAT, true));
     }
 
-    /** As the first release sends it: no fingerprint, and no incarnation of the receiver. */
+    /** The first release sends a heartbeat without a fingerprint, and without the receiver's incarnation. */
     @Test
     void aHeartbeatOfTheFirstReleaseIsHeardSoThatItsSenderCanBeNamed() {
         ByteBuffer current = nodeA.encode("node-b", HEARTBEAT);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("long")
 class SilentClientsTest {
-    /** More than a server takes. */
+    /** More clients than a server accepts at once. */
     private static final int CLIENTS = 40;
 
     private static final int PATIENCE_MILLIS = 60_000;
@@ -56,7 +56,7 @@ class SilentClientsTest {
         return client;
     }
 
-    /** Until the server ends the connection. */
+    /** Reads everything until the server ends the connection. */
     private static String answer(Socket client) throws IOException {
         try {
             return new String(client.getInputStream().readAllBytes(), UTF_8);

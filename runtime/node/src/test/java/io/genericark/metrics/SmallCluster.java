@@ -43,7 +43,7 @@ final class SmallCluster {
     final List<AppliedCommand> log = new ArrayList<>();
     ClusterState state = ClusterState.EMPTY;
 
-    /** Both resources are in service on {@code a}. */
+    /** Creates a cluster in which both resources are in service on {@code a}. */
     SmallCluster() {
         apply(new Command.Form("shop", Timing.DEFAULT, new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER))));
         apply(new Command.AddStore(STORE, StoreTiming.DEFAULT));
@@ -72,7 +72,7 @@ final class SmallCluster {
         return NOW_MILLIS + 1_000 * index;
     }
 
-    /** The node has both in service: three seconds after it got them. */
+    /** Reports both resources as in service on the node, three seconds after it got them. */
     void inService(NodeId node) {
         var epoch = state.placementOf(WEB).epoch();
         apply(new Command.Report(node, 1, epoch, VIP, ResourceState.ISP, ""));
@@ -127,7 +127,7 @@ final class SmallCluster {
                 .metrics();
     }
 
-    /** In the older text format, without comments. */
+    /** A node's metrics as lines of the older text format, without comments. */
     List<String> series(NodeId self, NodeReport.Quorum quorum) {
         return TextFormat.PROMETHEUS
                 .text(metrics(self, quorum))

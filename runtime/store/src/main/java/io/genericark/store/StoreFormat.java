@@ -58,7 +58,7 @@ public final class StoreFormat {
         this.keys = keys;
     }
 
-    /** Different each time, even for the same record. */
+    /** Compresses and encrypts a record. The result is different each time, even for the same record. */
     public ByteBuffer seal(StoreRecord record, ClusterKey key) {
         var envelope = Envelope.seal(key, HEADER, compressed(record));
         return ByteBuffer.allocate(HEADER.length + envelope.length)

@@ -55,7 +55,10 @@ public final class EverydayCommands {
         return length <= LONGEST_LINE && (isNamed(line, 1) || isNamed(line, 2)) && !isExcepted(line);
     }
 
-    /** A node of 0.3.0 would take the number of a message for an unknown resource. */
+    /**
+     * Whether the client runs this form of an everyday command. That includes {@code why} with a message number, which a
+     * node of 0.3.0 would take for an unknown resource.
+     */
     private static boolean isExcepted(List<String> line) {
         return !Collections.disjoint(line, EXCEPT.getOrDefault(line.getFirst(), Set.of()))
                 || (line.getFirst().equals("why") && line.stream().anyMatch(WhyCommand::mayBeNumber));

@@ -65,7 +65,10 @@ public final class NodeCommandClient {
         }
     }
 
-    /** A node that is late may begin the command at any moment, so it must not run here instead. */
+    /**
+     * Waits a limited time for the node's first reply. A node that is late may begin the command at any moment, so it must
+     * not run here instead.
+     */
     private AdminReply firstReply(AdminClient client, List<String> words) throws IOException {
         var reply = new FutureTask<>(() -> client.run(request(words)));
         Thread.ofPlatform().daemon().start(reply);

@@ -32,7 +32,7 @@ record UsageProblem(Message text, Message advice) {
         return ours.isEmpty() ? problem : new UsageProblem(problem.text(), didYouMean(ours));
     }
 
-    /** Each of the options that may come before the command has a value. */
+    /** The words without the options that come before the command, each of which has a value. */
     private static List<String> withoutGeneralOptions(List<String> words) {
         var at = 0;
         while (at < words.size() && words.get(at).startsWith("-")) {
@@ -84,7 +84,7 @@ record UsageProblem(Message text, Message advice) {
                 : new UsageProblem(Message.of(message(e)), usage);
     }
 
-    /** picocli has no type of its own for this. */
+    /** Whether the error is that a subcommand is missing. picocli has no exception type of its own for that. */
     private static boolean isWithoutCommand(ParameterException e, CommandSpec command) {
         return e.getClass() == ParameterException.class
                 && !command.subcommands().isEmpty();

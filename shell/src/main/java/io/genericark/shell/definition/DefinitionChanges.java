@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Changes of kits and resources. None of them but the deletion concerns what is in service. */
+/** Plans the changes to kits and resources that a definition asks for. Only a deletion affects what is in service. */
 record DefinitionChanges(DryRunChanges changes, NodeId here, Definition wanted, Surplus surplus, Wording wording) {
     void pushKits() {
         var pushed = Definition.of(changes.state()).pushed();

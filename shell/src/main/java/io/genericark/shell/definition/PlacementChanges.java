@@ -53,8 +53,8 @@ record PlacementChanges(DryRunChanges changes, Definition wanted, Surplus surplu
     }
 
     /**
-     * When all resources that they name exist, with their dependencies. First what is not wanted any more ends: old and new ones together
-     * may contradict each other.
+     * Plans the colocations, once all resources that they name exist with their dependencies. Unwanted ones end first: old
+     * and new ones together may contradict each other.
      */
     void colocations() {
         colocations((now, next) -> now.common(next));

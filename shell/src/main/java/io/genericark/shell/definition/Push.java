@@ -52,7 +52,7 @@ public record Push(SortedSet<NodeId> to, SortedSet<String> helpers) {
         return to.equals(asked.to) && asked.helpers.stream().allMatch(this::has);
     }
 
-    /** A helper may be a directory. */
+    /** Whether the push includes a helper, which may be a file or a directory. */
     private boolean has(String helper) {
         return helpers.stream().anyMatch(path -> path.equals(helper) || path.startsWith(helper + "/"));
     }

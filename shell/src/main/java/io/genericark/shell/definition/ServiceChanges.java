@@ -39,7 +39,7 @@ record ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus)
 
     // ---- modes ----------------------------------------------------------------------------------------------------
 
-    /** Comes first: it makes room for moves. */
+    /** Ends the maintenance and drains that the definition does not want. That comes first, because it makes room for moves. */
     void endMaintenance() {
         for (var node : state().nodes().values()) {
             var next = wanted.modes().get(node.id());
@@ -79,7 +79,7 @@ record ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus)
         });
     }
 
-    /** Comes last: what is in maintenance does not move. */
+    /** Begins the maintenance that the definition wants. That comes last, because what is in maintenance does not move. */
     void beginMaintenance() {
         wanted.monitoring().forEach((tag, monitoring) -> {
             if (monitoring == Monitoring.MAINTENANCE && resource(tag).monitoring() != monitoring) {
@@ -276,7 +276,10 @@ record ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus)
         }
     }
 
-    /** Everything that needs it stops with it, so all of that must be meant to stop. */
+    /**
+     * Plans the stop of a resource. Everything that needs it stops with it, so the resource is kept unless all of that is
+     * meant to stop.
+     */
     private void stop(Tag tag) {
         var needing = Hierarchies.withAncestors(state(), tag).stream()
                 .filter(each -> !each.equals(tag) && resource(each).wanted())

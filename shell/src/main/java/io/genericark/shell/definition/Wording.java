@@ -14,7 +14,7 @@ public interface Wording {
     /** The settings of a failover policy by name. */
     Map<String, String> failover(FailoverPolicy policy);
 
-    /** Beside what a resource may run, by the name of the setting. */
+    /** The settings of a colocation policy by name. */
     Map<String, String> colocation(Colocation colocation);
 
     /** The settings of a replication policy by name. */

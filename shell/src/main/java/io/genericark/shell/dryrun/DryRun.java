@@ -142,7 +142,7 @@ public final class DryRun {
         return moving;
     }
 
-    /** A remove has failed, and none of the commands asks for another attempt. */
+    /** Whether a release stays blocked: a remove has failed, and none of the commands asks for another attempt. */
     private boolean staysBlocked(Placement placement) {
         var release = placement.release();
         return release.asked() <= startIndex
@@ -275,7 +275,7 @@ public final class DryRun {
         return state.statusOf(tag, owner).state().inService();
     }
 
-    /** Failed resources are removed too, because parts of them may still run. */
+    /** Whether a resource may run on its owner, and so gets a remove. That includes a failed one, because parts of it may still run. */
     private boolean mayRun(Tag tag, NodeId owner) {
         return state.statusOf(tag, owner).state() != ResourceState.OSU;
     }

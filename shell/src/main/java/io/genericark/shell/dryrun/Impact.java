@@ -137,7 +137,7 @@ public record Impact(Kind kind, Tag service) {
         return standbys(state, hierarchy).findAny().isPresent();
     }
 
-    /** A paused node whose copy is not current is no standby that a command could take away. */
+    /** Whether a standby has current data. A paused node whose copy is not current is no standby that a command could take away. */
     private static boolean hasCurrentStandby(ClusterState state, Hierarchy hierarchy) {
         return standbys(state, hierarchy).anyMatch(node -> DataCommands.obstacle(state, hierarchy, node.id()) == null);
     }
@@ -160,7 +160,7 @@ public record Impact(Kind kind, Tag service) {
         return Candidates.obstacleOnRequest(state, hierarchy, node) == null;
     }
 
-    /** Standby and maintenance of a node are meant to end, so the node still counts. */
+    /** Whether a node is drained or in maintenance, but otherwise a standby. Both modes are meant to end, so the node still counts. */
     private static boolean isPaused(ClusterState state, Hierarchy hierarchy, ClusterNode node) {
         return node.mode() != NodeMode.ONLINE
                 && node.presence() == MembershipState.JOINED

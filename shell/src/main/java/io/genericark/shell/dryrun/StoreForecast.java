@@ -55,7 +55,10 @@ record StoreForecast(ClusterSnapshot snapshot, ClusterStore store) {
         dryRun.submit(new HasVote(first, store.id(), store.number() + 1));
     }
 
-    /** A holder keeps the vote. A node without services waits, so that an owner gets it. */
+    /**
+     * A node's place in the race for the vote, lowest first. A holder keeps the vote; a node without services waits, so
+     * that an owner gets it.
+     */
     private int rank(NodeId node) {
         if (store.isHeldBy(node)) {
             return 0;

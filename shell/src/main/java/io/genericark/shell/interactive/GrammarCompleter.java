@@ -50,7 +50,7 @@ final class GrammarCompleter implements Completer {
             candidate(Filter.TAIL, "Shows only the last lines.", 0),
             candidate(Filter.LESS, "Shows one screen at a time.", 0));
 
-    /** Shown last. */
+    /** The options that completion shows last. */
     private static final Set<String> DANGEROUS = Set.of("--force", "--yes");
 
     private final Console console;
@@ -70,7 +70,7 @@ final class GrammarCompleter implements Completer {
         language = console.language();
     }
 
-    /** A line that is being completed is not parsed. */
+    /** The node that the typed line names. It looks for {@code --socket} itself, because a line that is being completed is not parsed. */
     private static NodeAccess node(Console console, Map<String, String> environment, List<String> typed) {
         var named = typed.indexOf("--socket") + 1;
         var socket = named > 0 && named < typed.size() - 1 ? Path.of(typed.get(named)) : Ark.socketOf(environment);

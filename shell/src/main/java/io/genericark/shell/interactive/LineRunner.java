@@ -167,7 +167,7 @@ public final class LineRunner {
         return output.code();
     }
 
-    /** A command that fails without output leaves the file as it is: it may be the last good export. */
+    /** Runs a command with its output redirected. If it fails without output, the file stays as it is: it may be the last good export. */
     private int write(List<String> command, List<Filter> filters, Redirection redirection) {
         var output = filtered(command, filters);
         try {

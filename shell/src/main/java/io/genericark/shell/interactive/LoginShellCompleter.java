@@ -22,11 +22,11 @@ public final class LoginShellCompleter {
     /** What no shell interprets. Login shells insert a candidate as it is, and a kit's name is that of a user's file. */
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_.,:=@/+-]+");
 
-    /** The launcher starts these; the grammar does not have them. */
+    /** The commands that the launcher starts as programs of their own, with descriptions; the grammar does not have them. */
     private static final List<String> PROGRAMS =
             List.of("agent\tRuns a node.", "demo\tShows a failover on this machine.");
 
-    /** Longer than in the interactive shell, because this JVM has yet to load its classes. */
+    /** How long Tab waits for names. It is longer than in the interactive shell, because this JVM has yet to load its classes. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private LoginShellCompleter() {}

@@ -17,7 +17,7 @@ import org.jline.reader.impl.LineReaderImpl;
  */
 final class Prompt {
     private static final Duration PATIENCE = Duration.ofMillis(700);
-    /** The first request also loads the classes of the protocol. */
+    /** How long the first prompt waits for the node. That request also loads the classes of the protocol. */
     private static final Duration FIRST_PATIENCE = Duration.ofMillis(1_500);
 
     private static final String UPDATE = "update-prompt";
@@ -51,7 +51,10 @@ final class Prompt {
         }
     }
 
-    /** Widgets run under the reader's lock, and only while it reads. */
+    /**
+     * Redraws the prompt when a late answer arrives. It uses a widget, because those run under the reader's lock, and only
+     * while it reads.
+     */
     private void updateLater(CompletableFuture<String> answer, String shown) {
         reader.getWidgets().put(UPDATE, () -> {
             if (answer.state() == CompletableFuture.State.SUCCESS) {

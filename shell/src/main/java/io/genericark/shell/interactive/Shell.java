@@ -165,7 +165,7 @@ public final class Shell {
         return true;
     }
 
-    /** Ctrl-C interrupts the command, not the shell. */
+    /** Runs a line, during which Ctrl-C interrupts the command and not the shell. */
     private int run(String line) {
         var me = Thread.currentThread();
         isInterrupted.set(false);

@@ -58,7 +58,7 @@ final class AnsiQuotes {
         return text.toString();
     }
 
-    /** Everything up to the closing quote. */
+    /** Converts everything up to the closing quote. */
     private void content() {
         text.append('\'');
         while (at < line.length() && line.charAt(at) != '\'') {

@@ -31,7 +31,7 @@ final class CommandText {
     private static final Pattern END_OF_WORD = pattern(BLANK + "|$");
     private static final Pattern END_OF_VALUE = pattern(BLANK + "|--|[#|>\\\\]|$");
 
-    /** Free text must follow these, so {@code --reason #4711} has no comment. */
+    /** Matches the options that free text must follow, so that {@code --reason #4711} is not taken for a comment. */
     private static final Pattern BEFORE_TEXT = pattern("\\s(--reason|--id|\\|\\s+grep(\\s+-[iv]+)*)\\s+$");
 
     private final StringBuilder text = new StringBuilder();

@@ -31,7 +31,7 @@ public enum Branches {
         return last;
     }
 
-    /** Next to the members of a branch that is not the last. */
+    /** The vertical line that passes next to the members of a branch that is not the last. */
     String passing() {
         return passing;
     }

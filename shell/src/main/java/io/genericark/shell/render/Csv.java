@@ -30,7 +30,7 @@ public final class Csv {
             Map.entry("ark.vip-plan/1", "/changes"),
             Map.entry("ark.vip-walk/1", "/ways"));
 
-    /** A spreadsheet runs such a text as a formula. */
+    /** Matches the beginning of a text that a spreadsheet would run as a formula. */
     private static final Pattern FORMULA = Pattern.compile("\\s*[=+@-]");
 
     private final CsvMapper mapper = new CsvMapper();

@@ -19,7 +19,7 @@ public final class KitLintText {
                 + page.painted(Tone.PLAIN, finding.diagnostic().sentence(), INDENT);
     }
 
-    /** The last line. */
+    /** The last line of the output, which counts kits, errors and warnings. */
     public static String summary(int kits, List<LintFinding> findings) {
         return kits + (kits == 1 ? " kit, " : " kits, ") + count(findings, Severity.ERROR, "error") + ", "
                 + count(findings, Severity.WARNING, "warning") + "\n";

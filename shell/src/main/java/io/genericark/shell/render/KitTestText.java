@@ -26,7 +26,7 @@ public final class KitTestText {
         return text.toString();
     }
 
-    /** The last line. */
+    /** The last line of the output, which counts passed, failed and skipped tests. */
     public static String summary(String kit, List<Result> results) {
         return kit + ": " + count(results, Verdict.PASS) + " passed, " + count(results, Verdict.FAIL) + " failed, "
                 + count(results, Verdict.SKIP) + " skipped\n";

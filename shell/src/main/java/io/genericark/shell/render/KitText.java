@@ -32,7 +32,7 @@ public final class KitText {
         return text.toString();
     }
 
-    /** Where its file is; {@code kit show} has the whole path. */
+    /** A short name for the directory of a kit's file; {@code kit show} has the whole path. */
     private static String directory(String source) {
         var parent = Path.of(source).getParent();
         if (parent == null) {

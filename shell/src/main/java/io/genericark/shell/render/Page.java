@@ -115,7 +115,7 @@ public record Page(int width, Paint paint, Branches branches, Language language)
         return end;
     }
 
-    /** Japanese has no spaces between words. */
+    /** Whether a line may break before this position: at a space, or within Japanese, which has no spaces between words. */
     private static boolean isBreak(String text, int before) {
         var next = text.charAt(before);
         return next == ' ' || (Columns.isWide(next) && CLOSING.indexOf(next) < 0);

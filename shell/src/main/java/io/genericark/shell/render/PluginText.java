@@ -51,7 +51,7 @@ public final class PluginText {
         return isRefused(plugin) ? "refused" : plugin.state().toLowerCase(Locale.ROOT);
     }
 
-    /** Other problems are of files that can be used. */
+    /** Whether the kit-host has refused a plugin. Other problems are those of files that can still be used. */
     private static boolean isRefused(Plugin plugin) {
         return !plugin.problem().isEmpty()
                 && plugin.state().equals("ENABLED")

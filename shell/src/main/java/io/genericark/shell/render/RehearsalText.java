@@ -105,7 +105,7 @@ public final class RehearsalText {
         }
     }
 
-    /** The command is not wrapped, so that it can be copied. */
+    /** A finding with its nodes and its next step. The command is not wrapped, so that it can be copied. */
     private static String line(Finding finding, List<String> nodes, Page page) {
         var text = page.say(
                 finding.template(),

@@ -142,7 +142,7 @@ public final class StatusText {
         return node.pathsUp() + "/" + node.paths() + trip;
     }
 
-    /** A selection is not indented, because the parent of a row may be missing. */
+    /** The table of resources. A selection of them is not indented, because the parent of a row may be missing. */
     public String resources(List<ResourceRow> rows) {
         var indent = rows.size() == status.resources().size() ? "  " : "";
         var table = new Table("RESOURCE", "KIT", "STATE", "ON", "SINCE", "LAST CHECK", "NOTE");
@@ -188,7 +188,7 @@ public final class StatusText {
                         .toList());
     }
 
-    /** A node without a lease does not know what has changed since. */
+    /** Appends a question mark to a state if the node has no quorum, and so does not know what has changed since. */
     private String sure(String word) {
         return status.quorum().isReached() ? word : word + "?";
     }

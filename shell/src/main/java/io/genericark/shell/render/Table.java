@@ -34,7 +34,7 @@ public final class Table {
         return new Cell(text, tone);
     }
 
-    /** A wider cell does not widen its column; it moves the rest of its own row. */
+    /** Limits the width of columns. A wider cell does not widen its column; it moves the rest of its own row. */
     public Table aligningUpTo(int columns) {
         widestAligned = columns;
         return this;
@@ -65,7 +65,7 @@ public final class Table {
         return text.toString();
     }
 
-    /** A heading with small letters is the name of a node. */
+    /** Translates a heading, unless it has lower-case letters, which makes it the name of a node. */
     private static String heading(String text, Page page) {
         return text.chars().anyMatch(Character::isLowerCase) ? text : page.say(text);
     }

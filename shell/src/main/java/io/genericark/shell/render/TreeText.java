@@ -8,7 +8,7 @@ import java.util.List;
 public final class TreeText {
     private TreeText() {}
 
-    /** Expects parents before their children, as views list them. */
+    /** Draws the trees. The rows must have parents before their children, as views list them. */
     public static String of(List<ResourceRow> rows, Page page) {
         var text = new StringBuilder();
         // for each depth above the row: whether more branches follow there

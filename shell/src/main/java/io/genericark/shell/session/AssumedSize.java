@@ -28,7 +28,7 @@ public final class AssumedSize implements AutoCloseable {
         }
     }
 
-    /** Keeps a size that the terminal has got in the meantime. */
+    /** Restores the terminal's reported size, unless it has got another one in the meantime. */
     @Override
     public void close() {
         if (!assumed.equals(reported) && assumed.equals(terminal.getSize())) {

@@ -286,7 +286,7 @@ public final class NodeAccess {
         return ask(install, AdminReply.Submitted.class);
     }
 
-    /** A node of version 0.2.0 does not know this request, and finds nothing. */
+    /** Asks which edited files a push would replace. A node of version 0.2.0 does not know this request, and finds nothing. */
     public AdminReply.KitEdited review(AdminRequest.ReviewPush review) {
         try {
             var reply = transport.ask(review);

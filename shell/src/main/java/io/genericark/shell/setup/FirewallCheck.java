@@ -69,7 +69,7 @@ final class FirewallCheck {
         }
     }
 
-    /** The consensus port is used on every path. */
+    /** The ports that the node needs in each firewall zone. The consensus port is used on every path. */
     private Map<String, Set<Port>> portsByZone(NodeEntry self, MachineAddresses here)
             throws UnansweredException, InterruptedException {
         var zones = FirewallZone.parse(ask(List.of("--list-all-zones")));

@@ -66,7 +66,7 @@ public record Interview(Questions questions, MachineAddresses here, String host,
         return checked(known.with(entry), self);
     }
 
-    /** Two nodes that both run services need a third vote. */
+    /** Asks for a store if the cluster has exactly two nodes that both run services, because those need a third vote. */
     private ClusterSettings store(ClusterSettings cluster) {
         if (cluster.nodes().size() != 2 || cluster.nodes().stream().anyMatch(node -> node.role() == NodeRole.WITNESS)) {
             return cluster;

@@ -40,7 +40,7 @@ public record Joining(JoinFile file, String from) {
         }
     }
 
-    /** A pipe is private by itself. */
+    /** Fails if other users can read the join file. A pipe is private by itself. */
     private static void requirePrivate(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             return;

@@ -47,7 +47,7 @@ public record MachineAddresses(List<Local> all) {
         }
     }
 
-    /** Linux answers on every loopback address, whether an interface lists it or not. */
+    /** Whether this machine has the address. Linux answers on every loopback address, whether an interface lists it or not. */
     boolean has(InetAddress address) {
         return address.isLoopbackAddress()
                 || all.stream().anyMatch(each -> each.address().equals(address));

@@ -59,7 +59,7 @@ public final class MachineCheck {
                         socket.getPort()));
     }
 
-    /** Whether its clock may be wrong, as far as the kernel knows. */
+    /** A warning if the kernel does not know this machine's clock to be synchronised. */
     public static Optional<Diagnostic> clock() {
         return TimeService.mayBeSynchronised()
                 ? Optional.empty()

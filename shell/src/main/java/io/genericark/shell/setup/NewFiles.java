@@ -39,7 +39,7 @@ public final class NewFiles {
 
     /** A file in a directory that need not exist. */
     public record NewFile(Path path, String text, Readers readers) {
-        /** Contains no text, which may be secret. */
+        /** Names the path but not the text, which may be secret. */
         @Override
         public String toString() {
             return path.toString();
@@ -55,7 +55,7 @@ public final class NewFiles {
         void run() throws IOException;
     }
 
-    /** Writes those that are not there yet. Blocks on the disk. */
+    /** Writes the files that do not exist yet. Blocks on the disk. */
     public static void write(List<NewFile> files) throws IOException {
         Deque<Step> undo = new ArrayDeque<>();
         var unfinished = new ArrayList<Path>();
@@ -102,7 +102,7 @@ public final class NewFiles {
         }
     }
 
-    /** The file has been made for its owner only, so that no other user can have opened it. */
+    /** Writes the text and only then sets the final mode. The file was created for its owner only, so no other user can have opened it. */
     private static void fill(Path path, NewFile file) throws IOException {
         try (var out = FileChannel.open(path, StandardOpenOption.WRITE)) {
             for (var bytes = ByteBuffer.wrap(file.text().getBytes(StandardCharsets.UTF_8)); bytes.hasRemaining(); ) {

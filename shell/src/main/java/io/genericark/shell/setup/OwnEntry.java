@@ -49,7 +49,10 @@ public final class OwnEntry {
         return own;
     }
 
-    /** All nodes on one machine are a trial; one alone on loopback is out of reach for the others. */
+    /**
+     * Refuses a mix of loopback and other addresses. All nodes on one machine are a trial; one alone on loopback is out of
+     * reach for the others.
+     */
     static void refuseSomeLoopback(List<NodeEntry> nodes) {
         var onLoopback = nodes.stream().filter(NodeEntry::isOnLoopback).toList();
         if (!onLoopback.isEmpty() && onLoopback.size() < nodes.size()) {

@@ -14,14 +14,14 @@ public record Place(Path directory, Kind kind) {
     /** The system-wide place that an installed node uses. */
     public static final Place MACHINE = new Place(Platform.CURRENT.configDirectory(), Kind.MACHINE);
 
-    /** The path of a socket, with the NUL at its end, must fit into {@code sun_path}. */
+    /** The longest path of a socket in bytes: with the NUL at its end, it must fit into {@code sun_path}. */
     private static final int LONGEST_SOCKET = 107;
 
     private static final String OF_READERS = ".ro";
 
     /** Whose files they are. */
     public enum Kind {
-        /** The machine's: state, sockets and scripts are in their usual places. */
+        /** The machine's own place: state, sockets and scripts are in their usual directories. */
         MACHINE,
         /** A place that any user can set up: everything is below one directory. */
         DIRECTORY
@@ -63,7 +63,7 @@ public record Place(Path directory, Kind kind) {
         return directory.resolve("join.conf");
     }
 
-    /** Where commands reach the node; only a directory needs it, because the other one is the default. */
+    /** The admin socket of a node below one directory. An installed machine uses the default socket instead. */
     public Path socket() {
         return directory.resolve("run").resolve("admin.sock");
     }

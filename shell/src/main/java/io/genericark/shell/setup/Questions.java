@@ -3,7 +3,7 @@ package io.genericark.shell.setup;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 
-/** Somebody who answers. */
+/** Asks the user the questions of the setup. */
 public interface Questions {
     /**
      * The answer, without spaces around it.

@@ -33,7 +33,7 @@ public final class StoreCheck {
     enum Expected {
         /** The location must hold no store yet: a new cluster never takes one over. */
         NOTHING,
-        /** A store, if the cluster has formed already. */
+        /** The location may hold a store, because the cluster may have formed already. */
         ANY
     }
 

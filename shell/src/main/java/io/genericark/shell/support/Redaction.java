@@ -20,10 +20,10 @@ import tools.jackson.databind.JsonNode;
 public final class Redaction {
     private static final String MASK = "***";
 
-    /** Shorter ones occur in too many texts; they are removed next to their names only. */
+    /** The shortest secret that is removed everywhere. Shorter ones occur in too many texts, and are removed next to their names only. */
     private static final int SHORTEST = 4;
 
-    /** Settings rather than secrets, and parts of too many texts. */
+    /** Values that are never removed everywhere: they are settings rather than secrets, and parts of too many texts. */
     private static final Set<String> WORDS = Set.of("true", "false", "null", "none", "auto");
 
     private static final Pattern ALSO_SECRET =

@@ -76,7 +76,7 @@ public record AlertsView(List<Destination> destinations, List<Letter> waiting, L
         return (kinds.isEmpty() ? "all" : kinds) + ", " + severity + " or worse";
     }
 
-    /** The last ones, the newest first. */
+    /** The latest alerts in a box, the newest first. */
     private static List<Letter> letters(Outbox outbox, Box box, long now) throws IOException {
         var rows = new ArrayList<Letter>();
         for (var entry : outbox.list(box).reversed().stream().limit(SHOWN).toList()) {

@@ -98,7 +98,10 @@ public record ClusterSnapshot(
         return new LocalKnowledge(new TreeMap<>(Map.of(report.node(), report.problems())), notes, this::remedy);
     }
 
-    /** Jars are installed, scripts are pushed. Both when the answering node does not have the kit. */
+    /**
+     * The command that gives a node the kit: jars are installed, scripts are pushed. It names both if the answering node
+     * does not have the kit.
+     */
     public Message remedy(KitCompatibility fit) {
         var source = kitSources.get(fit.kit());
         return source == null ? fit.remedy() : PluginFiles.isArchive(source) ? fit.install() : fit.push();

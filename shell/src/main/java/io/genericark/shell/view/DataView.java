@@ -61,7 +61,10 @@ public final class DataView {
                 .toList();
     }
 
-    /** A primary reports only news about its standbys, so it may have written much more. */
+    /**
+     * The note about a copy. A silent primary may have written much more than it has reported, because it reports only news
+     * about its standbys.
+     */
     private static Message note(CopyStatus status, Replication replication) {
         var position = replication.report().position();
         return status.isSilentPrimary(replication) && replication.isReported()

@@ -90,7 +90,10 @@ public record MonthReport(
         return month.atDay(1).atStartOfDay(zone).toInstant().toEpochMilli();
     }
 
-    /** A restore that no operator asked for follows a time without any node. */
+    /**
+     * Whether an operation follows an outage that was not planned. A restore that no operator asked for follows a time
+     * without any node.
+     */
     private static boolean isUnplanned(OperationKind kind, String by) {
         return kind == OperationKind.FAILOVER
                 || kind == OperationKind.RECOVERY

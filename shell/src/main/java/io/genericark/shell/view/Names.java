@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 public final class Names {
     private Names() {}
 
-    /** {@code web pg vip}. */
+    /** Joins names with spaces: {@code web pg vip}. */
     public static String of(Collection<?> things) {
         return things.stream().map(Object::toString).collect(Collectors.joining(" "));
     }

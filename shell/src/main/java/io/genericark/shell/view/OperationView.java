@@ -16,7 +16,7 @@ import java.util.List;
  * @param clocksApartMillis by how much the clocks of its nodes differ at least; 0 when nothing shows that they do
  */
 public record OperationView(OperationRow operation, List<Step> steps, int stepsLeftOut, long clocksApartMillis) {
-    /** Commits take milliseconds, and so may be out of order by as much. */
+    /** Shorter gaps and reversals in time are shown as 0: commits take milliseconds, and so may be out of order by as much. */
     private static final long NOTICED_MILLIS = 1_000;
 
     /** @param afterMillis the time since the cause of the operation */
@@ -59,7 +59,10 @@ public record OperationView(OperationRow operation, List<Step> steps, int stepsL
                 MessageCatalogue.numberOf(event.message()));
     }
 
-    /** Each step has the time of the node that made it. The order is that of the log, so a time that goes back shows a wrong clock. */
+    /**
+     * How far apart the nodes' clocks are at least. Each step has the time of the node that made it, in log order, so a
+     * time that goes back shows a wrong clock.
+     */
     private static long clocksApart(List<ClusterEvent> events) {
         var latest = Long.MIN_VALUE;
         var apart = 0L;

@@ -20,11 +20,11 @@ public record RehearsalView(List<Takeover> takeovers) {
         takeovers = List.copyOf(takeovers);
     }
 
-    /** The worst that applies. */
+    /** The verdict about a takeover. The worst one that applies counts, and they are listed worst first. */
     public enum Result {
         WOULD_FAIL,
         WORSE,
-        /** The cluster would not place it there now. */
+        /** The cluster would not place the service on that node now. */
         UNAVAILABLE,
         UNKNOWN,
         READY
@@ -75,7 +75,7 @@ public record RehearsalView(List<Takeover> takeovers) {
         return new RehearsalView(takeovers);
     }
 
-    /** A switchover may work where a failover would not. */
+    /** Why a failover to this node would not happen now; null if it would. A switchover may work all the same. */
     private static @Nullable Message obstacle(ClusterState state, Hierarchy hierarchy, NodeId node) {
         return Stream.concat(
                         Stream.ofNullable(Candidates.obstacle(state, hierarchy, node)),

@@ -92,7 +92,7 @@ public final class ResourceFilter {
         return new Selection(text, rows.stream().map(ResourceRow::tag).toList(), null);
     }
 
-    /** The label of a state is one word, also with its spaces. */
+    /** Splits a filter into words. The label of a state is one word, even if it has spaces. */
     private static List<String> words(String text) {
         var joined = folded(text);
         for (var state : State.values()) {
@@ -101,7 +101,10 @@ public final class ResourceFilter {
         return split(joined, "\\s");
     }
 
-    /** A mistyped state or node must not read as "nothing has failed" or "nothing runs there". */
+    /**
+     * Why a word of a filter is invalid; null if it is valid. A mistyped state or node must not read as "nothing has
+     * failed" or "nothing runs there".
+     */
     private @Nullable Message error(String word, List<Key> keys, List<String> values) {
         if (keys.contains(Key.STATE) && (values.isEmpty() || !values.stream().allMatch(ResourceFilter::isState))) {
             var states = Stream.of(State.values()).map(ResourceFilter::word).toList();
@@ -149,7 +152,7 @@ public final class ResourceFilter {
         };
     }
 
-    /** A failed resource without an owner belongs to the nodes on which its service has failed. */
+    /** The nodes that a row belongs to: its owner, or for a failed resource without one, the nodes on which its service has failed. */
     private Stream<String> nodesOf(ResourceRow row) {
         return row.on().isEmpty() && is(row, State.FAILED)
                 ? service(row).failedOn().keySet().stream()

@@ -117,7 +117,7 @@ public record StatusView(
                         .toList());
     }
 
-    /** The lack of quorum first. */
+    /** All problems, with the lack of quorum first. */
     public static List<ProblemRow> problems(ClusterSnapshot snapshot) {
         var rows = new ArrayList<ProblemRow>();
         if (!snapshot.hasQuorum() && snapshot.state().isFormed()) {

@@ -39,7 +39,10 @@ public final class StopWarnings {
                 .toList();
     }
 
-    /** An interrupted start also reports "is out of service". The resource then comes into service without a release in between. */
+    /**
+     * Whether an "is out of service" event comes from an interrupted start. The resource then comes into service without a
+     * release in between.
+     */
     private static boolean isAboutAStart(ClusterState state, ClusterEvent event) {
         var tag = new Tag(event.subject());
         var owner = state.placementOf(tag).owner();

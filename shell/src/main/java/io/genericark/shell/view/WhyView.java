@@ -247,7 +247,7 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
         return new WhyView(part, answer(snapshot, row), facts, events);
     }
 
-    /** A value may be a list of nodes, or the words of a kit. */
+    /** Whether a message mentions a node. It searches the text, because a value may be a list of nodes, or the words of a kit. */
     private static boolean names(Message message, NodeId node) {
         var name = Pattern.compile("(?<![\\w.-])" + Pattern.quote(node.value()) + "(?![.]?[\\w-])");
         return message.parts()

@@ -52,7 +52,7 @@ public final class RandomClusters {
         cluster = new DryRun(empty(), 0);
     }
 
-    /** All nodes have joined; there are no resources. */
+    /** A cluster in which all nodes have joined, without resources. */
     public static ClusterState empty() {
         var roles = Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER, C, NodeRole.VOTER, W, NodeRole.WITNESS);
         var formed = new DryRun(ClusterState.EMPTY, 0)
@@ -92,7 +92,7 @@ public final class RandomClusters {
         return cluster.state();
     }
 
-    /** With a random source of its own, so that each seed keeps its other properties. */
+    /** Adds random placement rules. They have a random source of their own, so that each seed keeps its other properties. */
     private void placementRules(List<Tag> tags) {
         var rules = new Random(seed);
         for (var node : List.of(A, B, C)) {
@@ -117,7 +117,7 @@ public final class RandomClusters {
         }
     }
 
-    /** Of hierarchies with other random sources: two that exclude each other are refused, and then there is no constraint. */
+    /** Adds random colocations, from a random source of their own. Two that exclude each other are refused, which leaves no constraint. */
     private void colocations(List<Tag> tags) {
         var rules = new Random(~seed);
         for (var tag : tags) {

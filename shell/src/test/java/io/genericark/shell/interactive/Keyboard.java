@@ -35,9 +35,9 @@ final class Keyboard implements AutoCloseable {
 
     /** What the terminal can do. */
     enum Kind {
-        /** It edits lines, and shows colour. */
+        /** A terminal that edits lines, and shows colour. */
         FULL,
-        /** It prints characters. */
+        /** A terminal that only prints characters. */
         DUMB
     }
 
@@ -99,7 +99,7 @@ final class Keyboard implements AutoCloseable {
         return kind == Kind.FULL ? types(text).sees(text) : this;
     }
 
-    /** On a terminal that does not edit lines, the system turns Ctrl-C into a signal. */
+    /** Types Ctrl-C. On a terminal that does not edit lines, the system turns that into a signal. */
     Keyboard typesCtrlC() throws IOException {
         switch (kind) {
             case FULL -> types(CTRL_C);
@@ -118,7 +118,7 @@ final class Keyboard implements AutoCloseable {
                 "this JVM was started with SIGINT ignored, as nohup and '&' in a script do");
     }
 
-    /** SIGINT is signal 2: bit 1 of proc(5)'s SigIgn. If it is set, no program can handle Ctrl-C. */
+    /** Whether this process ignores SIGINT, so that no program can handle Ctrl-C. It is signal 2: bit 1 of proc(5)'s SigIgn. */
     private static boolean ignoresInterrupts() throws IOException {
         try (var lines = Files.lines(Path.of("/proc/self/status"))) {
             return lines.filter(line -> line.startsWith("SigIgn:"))

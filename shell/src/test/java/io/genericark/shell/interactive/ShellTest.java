@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @org.junit.jupiter.api.Tag("ci")
 class ShellTest {
     private static final Tag WEB = new Tag("web");
-    /** After a late answer, only this part is drawn again. */
+    /** The part of the prompt that is drawn again after a late answer. */
     private static final String PROMPT = "demo@node-b)> ";
 
     @TempDir

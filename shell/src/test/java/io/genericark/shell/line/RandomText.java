@@ -14,7 +14,7 @@ public final class RandomText {
 
     private RandomText() {}
 
-    /** Any text, from pieces that mean something to some shell or reader. */
+    /** A random text, made of pieces that mean something to some shell or reader. */
     public static String of(Random random) {
         return IntStream.range(0, random.nextInt(7))
                 .mapToObj(i -> PIECES.get(random.nextInt(PIECES.size())))

@@ -51,7 +51,7 @@ record MarkdownPage(Path file, String text) {
         return file.toString().endsWith(".md");
     }
 
-    /** Without its generated output, whose lines may look like commands, and differ between languages. */
+    /** Reads a page without its generated output, whose lines may look like commands, and differ between languages. */
     static MarkdownPage read(Path file) {
         return new MarkdownPage(file, OutputBlock.withoutOutput(Repository.text(file)));
     }
@@ -88,7 +88,7 @@ record MarkdownPage(Path file, String text) {
                 .toList();
     }
 
-    /** As GitHub derives them from headings: a repeated one gets a number. */
+    /** The page's anchors, as GitHub derives them from headings: a repeated one gets a number. */
     Set<String> anchors() {
         var anchors = new HashSet<String>();
         find(HEADING, prose()).forEach(heading -> {

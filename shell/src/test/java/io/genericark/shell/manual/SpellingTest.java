@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** No text of the product shows the hidden spelling of an {@link Alias}. */
 class SpellingTest {
-    /** These also have the words of older versions. The other keys of the translations come from the sources. */
+    /** Matches the files that may also have the words of older versions. The other keys of the translations come from the sources. */
     private static final Pattern EXEMPT =
             Pattern.compile("docs/.*/(messages|upgrade).md|CHANGELOG.md|.*/src/test/.*|.*/ja.json");
 

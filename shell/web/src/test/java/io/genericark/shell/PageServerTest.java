@@ -105,7 +105,10 @@ class PageServerTest extends WithWebService {
                 answer.json().path("key").asString());
     }
 
-    /** By hand, because HTTP clients do not let a test choose Host and Origin. An empty value leaves a header out. */
+    /**
+     * Sends a request over a plain socket, because HTTP clients do not let a test choose Host and Origin. An empty value
+     * leaves a header out.
+     */
     private Answer ask(String request, Map<String, String> given, String body) throws IOException {
         var link = links.getFirst();
         var headers = new TreeMap<>(Map.of(

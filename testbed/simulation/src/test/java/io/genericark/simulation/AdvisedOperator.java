@@ -33,7 +33,7 @@ final class AdvisedOperator implements Invariant {
 
     private final World world;
     private final Chance chance;
-    /** Then a service that works is not stopped by hand, until it has returned to its node once and is blocked again. */
+    /** If set, a service that works is not stopped by hand until it has returned to its node once and is blocked again. */
     private final boolean sparesUsers;
 
     /** The epoch in which each resource was first to be stopped by hand. */
@@ -87,7 +87,10 @@ final class AdvisedOperator implements Invariant {
         return problems.stream().map(Problem::key).collect(Collectors.toSet());
     }
 
-    /** The random commands may have defined what cannot work, such as two voters, or services that exclude each other on their only node. */
+    /**
+     * Whether the remaining problems need an operator's decision. The random commands may have defined what cannot work,
+     * such as two voters, or services that exclude each other on their only node.
+     */
     private boolean onlyDecisionsAreLeft(List<Problem> problems) {
         var state = world.log.newest();
         var undecided = problems.stream()
@@ -130,7 +133,7 @@ final class AdvisedOperator implements Invariant {
                 .toList();
     }
 
-    /** The status has a refused switchover only as a note, because its command has printed the advice. */
+    /** The refused switchovers. The status has those only as notes, because their command has printed the advice. */
     private Stream<Problem> refusals() {
         var state = world.log.newest();
         return Hierarchies.all(state).stream()

@@ -18,19 +18,19 @@ final class DatabaseCopy {
         PRIMARY
     }
 
-    /** Empty without data. */
+    /** The identity of the copy's data; empty if it has none. */
     String identity = "";
 
     final List<Write> writes = new ArrayList<>();
     Role role = Role.STOPPED;
 
-    /** Of a standby: the node that it receives from, and whether it may acknowledge. */
+    /** For a standby, the node that it receives from; {@link #acknowledges} says whether it may acknowledge. */
     @Nullable
     NodeId source;
 
     boolean acknowledges;
 
-    /** Of a primary. */
+    /** The term in which this copy is the primary. */
     long term;
 
     Acknowledgers waitsFor = Acknowledgers.NONE;

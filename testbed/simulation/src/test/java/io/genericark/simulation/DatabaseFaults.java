@@ -47,7 +47,7 @@ final class DatabaseFaults {
         return isUntil(cutUntil, node);
     }
 
-    /** Whether it receives nothing, although its link is up. */
+    /** Whether a node receives nothing, although its link is up. */
     boolean isStalled(NodeId node) {
         return isUntil(stalledUntil, node);
     }
@@ -86,7 +86,7 @@ final class DatabaseFaults {
         return world.log.newest().replicationOf(TAG);
     }
 
-    /** Without a quickCheck, nothing would notice that the primary has failed. */
+    /** Whether the database's kit has a quickCheck. Without one, nothing would notice that the primary has failed. */
     private boolean isChecked() {
         var resource = world.log.newest().resources().get(TAG);
         return resource != null && resource.kit().equals(KitHost.PLAIN);

@@ -172,7 +172,7 @@ final class DatabaseKit {
         return new ReplicaResult.Leading(new PrimaryReport(copy.position(), "writes", kept, standbys), "");
     }
 
-    /** The restore has succeeded; false if it should have refused. */
+    /** Promotes the copy for a restore that has succeeded. Returns false if the kit should have refused. */
     boolean promote(Replication told) {
         var floor = told.floor();
         if (copy.identity.isEmpty() && Position.EMPTY.equals(floor)) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class Disks implements Invariant {
     /** The state of a voter that has lost its disk. */
     private enum Standing {
-        /** It has lost its disk and still counts as a voter. */
+        /** The node has lost its disk and still counts as a voter. */
         LOST,
-        /** It has been removed, and receives the log. */
+        /** The node has been removed from the voters, and receives the log. */
         REMOVED
     }
 

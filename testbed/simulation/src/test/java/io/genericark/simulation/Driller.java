@@ -53,7 +53,7 @@ final class Driller implements Invariant {
     private final Operator operator;
     private final Chance chance;
 
-    /** For what was added later, so that the other draws of a seed stay the same. */
+    /** A separate random stream for further variations, so that they leave the other draws of a seed unchanged. */
     private final Chance variations;
 
     private final DrillsEndTheirOutages outages;
@@ -83,7 +83,7 @@ final class Driller implements Invariant {
         }
     }
 
-    /** In the settled cluster. */
+    /** Plays one more drill in the settled cluster. */
     void playOneMore() {
         if (occur) {
             outages.play();

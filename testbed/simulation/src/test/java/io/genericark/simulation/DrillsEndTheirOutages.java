@@ -159,7 +159,7 @@ final class DrillsEndTheirOutages implements Invariant {
         }
     }
 
-    /** It follows the drilled service, or has to make way for it, with or without another node. */
+    /** Adds a service that follows the drilled one, or has to make way for it, with or without another node to move to. */
     private void addNeighbour(ClusterState state, Tag drilled, NodeId target) {
         var policy = Objects.requireNonNull(state.resources().get(drilled)).policy();
         world.submit(

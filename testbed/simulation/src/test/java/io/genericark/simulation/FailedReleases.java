@@ -26,7 +26,7 @@ final class FailedReleases {
         return world.plan.slowReleaseMillionths() > 0 && !world.isCalm();
     }
 
-    /** Its kit could not remove it, and nothing was found to kill. */
+    /** Records that a resource's kit could not remove it, and that nothing was found to kill. */
     void notFound(Tag tag) {
         if (isPossible()) {
             hidden.add(tag);
@@ -58,7 +58,7 @@ final class FailedReleases {
         unreleasable.remove(tag);
     }
 
-    /** After a successful remove or restore here, or after an operator has stopped it, nothing of it is hidden any more. */
+    /** Records that nothing of a resource is hidden any more: it was removed or restored here, or an operator has stopped it. */
     void end(Tag tag) {
         hidden.remove(tag);
     }

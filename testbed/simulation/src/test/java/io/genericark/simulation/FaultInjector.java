@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** Causes faults according to the plan. */
 final class FaultInjector {
-    /** These are no fault of their victim's machine. */
+    /** The faults that do not lie with their victim's own machine. */
     private static final Set<Fault> OF_OTHERS = EnumSet.of(
             Fault.ISOLATE,
             Fault.SPLIT,

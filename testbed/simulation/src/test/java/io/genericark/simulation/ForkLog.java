@@ -22,7 +22,10 @@ record ForkLog(List<Submission> entries, ClusterState state) {
                 more, ClusterMachine.apply(state, state.index() + 1, entry).state());
     }
 
-    /** With the entries that it lacks. As in Raft when the terms match, the entries that it has are taken to be the same. */
+    /**
+     * A copy with the leader's entries that this log lacks. As in Raft when the terms match, the entries that it has are
+     * taken to be the same.
+     */
     ForkLog following(ForkLog leader) {
         var log = this;
         while (log.entries.size() < leader.entries.size()) {

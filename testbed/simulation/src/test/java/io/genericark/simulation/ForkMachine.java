@@ -25,9 +25,9 @@ final class ForkMachine {
     /** Where its state directory comes from. */
     enum Origin {
         ORIGINAL,
-        /** It notices that its address has changed. */
+        /** A clone at another address, which notices that its address has changed. */
         CLONE_ELSEWHERE,
-        /** It notices nothing. */
+        /** A clone at the same address, which notices nothing. */
         CLONE_IN_PLACE
     }
 
@@ -96,7 +96,7 @@ final class ForkMachine {
         world.agenda.in(world.chance.millis(100, 3_000), this::boot);
     }
 
-    /** From the other machines, not from the store. */
+    /** Cuts this machine off from the other machines, but not from the store. */
     void isolate(long forNanos) {
         world.trace.add(now(), this, () -> "is isolated for " + forNanos / 1_000_000 + " ms");
         isolatedUntil = Math.max(isolatedUntil, now() + forNanos);

@@ -73,7 +73,7 @@ final class ForkStore {
         return new NodeEvent.StoreWritten(id, vote, writes, sentNanos);
     }
 
-    /** Whether it votes for this machine in the log. */
+    /** Whether the store votes for this machine in the log. */
     boolean follows(ForkMachine machine) {
         var isOwn = world.safeguards.contains(Safeguard.VOTE_NAMES_PROCESS)
                 ? vote.isOf(machine.id, machine.firstIncarnation())

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 final class ForkWorld {
     /** What is copied in a run. */
     enum Copy {
-        /** Nothing: no node may report a divergence. */
+        /** Nothing is copied, so no node may report a divergence. */
         NOTHING,
         /** The store is restored from a backup. */
         STORE_RESTORED,
@@ -54,7 +54,7 @@ final class ForkWorld {
     static final Tag SERVICE = new Tag("web");
     private static final long SECOND = World.SECOND;
     private static final long SETTLE_NANOS = 25 * SECOND;
-    /** A summary is sent every second; then a lease and its release time end. */
+    /** How long two nodes may act after a restore: a summary is sent every second; then a lease and its release time end. */
     private static final long GRACE_NANOS = SECOND + TIMING.promiseNanos() + SECOND;
 
     final Copy copy;
@@ -126,7 +126,10 @@ final class ForkWorld {
         }
     }
 
-    /** No node can notice a restore at once. With two stores, only the nodes' contact can end an overlap. */
+    /**
+     * Checks that two nodes act at once only briefly: no node can notice a restore at once. With two stores, only the
+     * nodes' contact can end an overlap.
+     */
     private void checkOneActs(List<ForkMachine> acting) {
         if (acting.size() < 2 || (copy == Copy.STORE_DOUBLED && !connects(acting.getFirst(), acting.getLast()))) {
             overlapSince = -1;
@@ -159,7 +162,10 @@ final class ForkWorld {
         }
     }
 
-    /** After a restore there may be no majority for any history; but then the nodes must know why. */
+    /**
+     * Checks that one node runs the service in the end. After a restore there may be no majority for any history; but then
+     * the nodes must know why.
+     */
     private void checkSettled() {
         var isExplained = copy.forksHistory() && machines.stream().anyMatch(ForkMachine::knowsOfDivergence);
         if (acting().size() != 1 && !(isExplained && acting().isEmpty())) {

@@ -72,7 +72,7 @@ final class Guard {
         }
     }
 
-    /** True while it would end everything at a known time. */
+    /** Whether the guard would end everything at a known time. */
     boolean isEnforcing() {
         return !dead && !ending && !frozen && untilLocal != Lease.NONE;
     }
@@ -251,14 +251,14 @@ final class Guard {
         return resource == null ? 0 : (resource.policy().releaseMillis(timing) - timing.fenceMillis()) * 1_000_000;
     }
 
-    /** The same for the slowest release of all resources. */
+    /** By how much the slowest release of all resources exceeds the release time. */
     static long slowestNanos(World world) {
         return world.log.newest().resources().keySet().stream()
                 .mapToLong(tag -> slowNanos(world, tag))
                 .reduce(0, Math::max);
     }
 
-    /** The same for the slowest release of all resources that act on a machine. */
+    /** By how much the slowest release of the resources that act on a machine exceeds the release time. */
     static long slowestNanos(Machine machine) {
         return machine.acting.all().keySet().stream()
                 .mapToLong(tag -> slowNanos(machine.world, tag))
@@ -355,7 +355,7 @@ final class Guard {
         }
     }
 
-    /** An operator has stopped it: its release steps need not succeed any more. */
+    /** Forgets the release steps of a resource that an operator has stopped: they need not succeed any more. */
     void forget(Tag tag) {
         machine.remains.forget(tag);
         world.agenda.in(

@@ -27,7 +27,7 @@ import java.util.Set;
  * automatic switchback, a health check or colocation counts as such a command. Checks each decision that ends a service: of the log, of a node, of a guard.
  */
 final class HealthyServicesStay implements Invariant {
-    /** A node repeats its proposal until it is committed. */
+    /** The give-ups that were seen already, because a node repeats its proposal until it is committed. */
     private final Set<Command> givenUp = new HashSet<>();
 
     @Override
@@ -79,7 +79,7 @@ final class HealthyServicesStay implements Invariant {
         };
     }
 
-    /** By an earlier command, whose move has been prepared since. */
+    /** Whether an earlier command asked for this move, which has been prepared since. */
     private static boolean wasAsked(ClusterState before, ClusterState after, Tag tag, NodeId owner) {
         var node = Objects.requireNonNull(before.nodes().get(owner));
         return node.mode() == NodeMode.STANDBY

@@ -27,7 +27,7 @@ final class HungDisks {
 
     private static final long STREAM = 0x68616E67;
 
-    /** It ends with its process: a node does not start on a disk that hangs. */
+    /** A disk that hangs. The hang ends with its process, because a node does not start on such a disk. */
     private record Hang(NodeProcess process, long sinceNanos, long untilNanos, boolean lasting) {}
 
     final Chance chance;

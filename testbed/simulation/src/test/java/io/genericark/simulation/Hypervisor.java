@@ -55,7 +55,7 @@ final class Hypervisor {
         victim.applySlowly(duration + chance.millis(0, 3_000));
     }
 
-    /** Several short pauses in a row. */
+    /** Pauses a machine briefly several times in a row. */
     private void stutter(Machine victim, int times) {
         if (times > 0 && !world.isCalm()) {
             world.strikes++; // it may begin while the machine is paused already, and go on afterwards

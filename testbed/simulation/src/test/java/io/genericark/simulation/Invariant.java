@@ -18,10 +18,10 @@ interface Invariant {
     /** A command was committed. */
     default void committed(World world, ClusterState before, ClusterState after) {}
 
-    /** That command was not refused. */
+    /** Called for a command that was not refused. */
     default void accepted(Command command) {}
 
-    /** The same, with what it has changed. */
+    /** Called for a command that was not refused, with the states before and after it. */
     default void decided(World world, Command command, ClusterState before, ClusterState after) {}
 
     /** A node has finished a step. */

@@ -35,7 +35,7 @@ final class KitFiles {
         files.remove(kit);
     }
 
-    /** The report has the kits at the time of its delivery; a later change sends another report. */
+    /** Sends the node a report of its kits, as they are at the time of its delivery; a later change sends another report. */
     void tell() {
         if (world.plan.kitGapMillis() == 0) {
             return;

@@ -26,7 +26,10 @@ final class LastingCut implements Invariant {
         WITH_ONE
     }
 
-    /** A takeover may have to wait for a leader of the log, then for the lost node to be off, then for an answer. */
+    /**
+     * The time allowed for a takeover, which may have to wait for a leader of the log, then for the lost node to be off,
+     * then for an answer.
+     */
     private static final int TAKEOVER_SECONDS = 8;
 
     /** A machine that starts again at once is heard before it is confirmed off, and is shut down once more after a pause. */

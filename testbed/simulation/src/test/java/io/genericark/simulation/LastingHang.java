@@ -23,11 +23,11 @@ final class LastingHang implements Invariant {
         /** One disk, for less than counts as long. */
         SHORT,
         ONE,
-        /** That of the node that has the vote of the store. */
+        /** The disk of the node that has the vote of the store hangs. */
         HOLDER,
-        /** That of a node whose services are extended to no other. */
+        /** The disk hangs on a node whose services are extended to no other. */
         IRREPLACEABLE,
-        /** So many that the rest is no majority. */
+        /** So many disks hang that the rest is no majority. */
         MAJORITY
     }
 

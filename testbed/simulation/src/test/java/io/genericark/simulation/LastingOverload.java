@@ -23,7 +23,7 @@ final class LastingOverload implements Invariant {
     private static final long SECONDS = 240;
     private static final long EXCUSED_SECONDS = 120;
 
-    /** Without a pause, even a kit-host that lives for 11 s would start more than 20 times. */
+    /** The most starts of a kit-host that are allowed. Without a pause, even one that lives for 11 s would start more than 20 times. */
     private static final int MOST_STARTS = 17;
 
     private final World world;

@@ -18,7 +18,7 @@ final class LastingSlowDisks {
     /** Half of the longest election timeout of the default profile: a vote takes two flushes. */
     private static final long LIMIT_NANOS = 450_000_000;
 
-    /** As {@code docs/internals/failure-model.md} promises. */
+    /** The time within which a slow disk must be reported, as {@code docs/internals/failure-model.md} promises. */
     private static final long DETECTION_NANOS = 75 * World.SECOND;
 
     private final World world;

@@ -18,7 +18,7 @@ final class LastingSlowStore implements Invariant {
     /** Times of a request, as multiples of the limit. At 1, they are above it as often as below. */
     private static final List<Double> FACTORS = List.of(0.95, 0.95, 0.95, 1.0, 1.05, 2.0, 4.4);
 
-    /** Whether it is played in this run. */
+    /** Whether this fault is played in this run. */
     boolean occurs;
 
     /** The time of a request, as a multiple of the limit. */

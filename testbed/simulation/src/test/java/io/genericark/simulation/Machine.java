@@ -27,7 +27,7 @@ final class Machine {
     enum Sign {
         /** The wall clock is ahead. */
         JUMP,
-        /** It cannot: the wall clock stopped as well. */
+        /** The machine cannot notice the pause: its wall clock stopped as well. */
         NONE
     }
 
@@ -84,7 +84,7 @@ final class Machine {
         return power == Power.ON;
     }
 
-    /** True when its services run. What cannot be frozen is the subject of {@link FrozenBriefly}. */
+    /** Whether the machine's services run. What cannot be frozen is the subject of {@link FrozenBriefly}. */
     boolean serves() {
         return runs() && !guard.isFrozen();
     }
@@ -101,7 +101,7 @@ final class Machine {
         }
     }
 
-    /** True when its node process runs. */
+    /** Whether the machine's node process runs. */
     boolean isUp() {
         return power == Power.ON && process != null && !process.isPaused();
     }
@@ -128,7 +128,7 @@ final class Machine {
 
     // ---- power ----------------------------------------------------------------------------------------------------
 
-    /** It never boots again, not even at the end of an earlier power failure. */
+    /** Crashes the machine for good: it never boots again, not even at the end of an earlier power failure. */
     void destroy() {
         crash();
         isDestroyed = true;
@@ -227,7 +227,10 @@ final class Machine {
         }
     }
 
-    /** True when the cluster has declared it lost and nothing on it can know that yet. No other node acts then if it is shut down first. */
+    /**
+     * Whether the cluster has declared this machine lost while nothing on it can know that yet. No other node acts then if
+     * it is shut down first.
+     */
     boolean actsUnaware() {
         return world.fencing != FencingMode.BEFORE
                 && unseenNanos > 0

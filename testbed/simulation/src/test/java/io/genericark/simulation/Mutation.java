@@ -29,7 +29,7 @@ final class Mutation {
 
     private Mutation() {}
 
-    /** Clocks may differ by a tenth, so the drift extends the promise by as much as the release time. */
+    /** A timing in which clocks may differ by a tenth, so that the drift extends the promise by as much as the release time. */
     private static final Timing COARSE_CLOCKS = new Timing(250, 1_500, 500, 100_000);
 
     static void run(Safeguard removed, long seed, Set<Safeguard> kept) {
@@ -47,7 +47,7 @@ final class Mutation {
     private static final Set<Safeguard> OF_FENCING = Set.of(
             Safeguard.TAKEOVER_AFTER_FENCING, Safeguard.FENCE_ONLY_FOR_TAKEOVER, Safeguard.FENCE_ONLY_RIGHT_TARGET);
 
-    /** One for each cell of the stop rule. */
+    /** One safeguard for each cell of the stop rule. */
     private static final Set<Safeguard> OF_STOPS = Set.of(
             Safeguard.REMAINING_PROCESSES_ARE_ENDED,
             Safeguard.HEALTHY_CHECK_BLOCKS,

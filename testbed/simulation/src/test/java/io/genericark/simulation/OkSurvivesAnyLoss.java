@@ -52,7 +52,7 @@ final class OkSurvivesAnyLoss implements Invariant {
         }
     }
 
-    /** The loss may also begin a switchback between two other nodes. */
+    /** Whether a placement has survived the loss of a node. That loss may also begin a switchback between two other nodes. */
     private static boolean survives(Placement placement, NodeId lost) {
         var next = placement.next();
         var movesOn = placement.phase() == Phase.RELEASING && next != null && !next.equals(lost);

@@ -114,7 +114,7 @@ final class Operator {
         });
     }
 
-    /** Its owner has restored it again, and without a quickCheck nothing could detect that it was stopped. */
+    /** Whether the owner has restored the resource again, and its kit has no quickCheck that could detect that it was stopped. */
     private boolean servesUnchecked(Machine owner, Tag tag) {
         var state = world.log.newest();
         var resource = state.resources().get(tag);

@@ -35,7 +35,7 @@ final class Overloads {
         /** Restores and removes are often postponed. */
         LOADS_SLOWLY,
         DOES_NOT_START,
-        /** It lives for more than ten seconds each time. */
+        /** The kit-host keeps ending, but lives for more than ten seconds each time. */
         KEEPS_ENDING
     }
 
@@ -70,7 +70,7 @@ final class Overloads {
         last = occur && chance.happens(0.3);
     }
 
-    /** For a mutation: the seeds that were found without overloads keep their meaning. */
+    /** Switches overloads off for a mutation, so that the seeds that were found without them keep their meaning. */
     void only(Safeguard removed) {
         occur = false;
         last = SAFEGUARDS.contains(removed);
@@ -142,7 +142,7 @@ final class Overloads {
         }
     }
 
-    /** As a node does with its problems. True when the log has them. */
+    /** Reports a machine's overload as a node reports its problems. Returns whether the log has them. */
     private boolean report(Machine machine, @Nullable Overload overload) {
         var node = world.log.newest().nodes().get(machine.id);
         if (node == null) {

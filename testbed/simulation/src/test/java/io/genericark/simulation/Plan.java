@@ -56,38 +56,38 @@ record Plan(
     /** Separates the random stream for kits from all others. */
     static final long KITS = 0x6B697473;
 
-    /** The same for pauses of whole machines. */
+    /** Selects the random stream for pauses of whole machines. */
     static final long PAUSES = 0x70617573;
 
-    /** The same for guards that outlive their node process. */
+    /** Selects the random stream for guards that outlive their node process. */
     static final long GUARDS = 0x67756172;
 
-    /** The same for heartbeats that are blocked permanently at the end. */
+    /** Selects the random stream for heartbeats that are blocked permanently at the end. */
     static final long CUTS = 0x63757473;
 
-    /** The same for slow releases. */
+    /** Selects the random stream for slow releases. */
     static final long RELEASES = 0x72656C;
 
-    /** The same for lost disks. */
+    /** Selects the random stream for lost disks. */
     static final long DISKS = 0x6469736B;
 
-    /** The same for a resource that never answers. */
+    /** Selects the random stream for a resource that never answers. */
     static final long SILENCE = 0x73696C;
-    /** The same for changes of parameters, restarts and maintenance. */
+    /** Selects the random stream for changes of parameters, restarts and maintenance. */
     static final long MAINTENANCE = 0x6D61696E;
 
-    /** The same for last wills. */
+    /** Selects the random stream for last wills. */
     static final long WILLS = 0x77696C6C;
 
-    /** The same for nodes that fall behind. */
+    /** Selects the random stream for nodes that fall behind. */
     static final long BACKLOGS = 0x6261636B;
 
-    /** The same for upgrades. */
+    /** Selects the random stream for upgrades. */
     static final long UPGRADES = 0x7570;
 
     static final long TRUE_STATES = 0x74727565;
 
-    /** From here up to the seeds with a store, clusters have nine nodes. */
+    /** From this seed up to those with a store, clusters have nine nodes. */
     private static final long FIRST_SEED_OF_NINE = 900_000;
 
     /** Which proposals may be committed very late. */
@@ -155,7 +155,7 @@ record Plan(
         });
     }
 
-    /** The same cluster, with these faults only. */
+    /** A copy with these faults only. */
     Plan only(Map<Fault, Integer> faults, long meanGapMillis) {
         return changed(copy -> {
             copy.gapMillis = meanGapMillis;
@@ -196,7 +196,7 @@ record Plan(
         return changed(copy -> copy.kitGapMillis = itsKitGapMillis);
     }
 
-    /** This share of kit actions does not simply succeed. */
+    /** A copy in which this share of kit actions does not simply succeed. */
     Plan troubled(int millionths) {
         return changed(copy -> copy.kitTroubleMillionths = millionths);
     }
@@ -216,7 +216,7 @@ record Plan(
         return changed(copy -> copy.maintenanceGapMillis = itsMaintenanceGapMillis);
     }
 
-    /** This share of resources takes longer to release than the release time. */
+    /** A copy in which this share of resources takes longer to release than the release time. */
     Plan slowReleases(int millionths) {
         return changed(copy -> copy.slowReleaseMillionths = millionths);
     }

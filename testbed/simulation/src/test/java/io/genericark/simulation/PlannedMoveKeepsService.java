@@ -32,7 +32,7 @@ final class PlannedMoveKeepsService implements Invariant {
         this.hierarchy = hierarchy;
     }
 
-    /** False when this run has another end. */
+    /** Plays a planned move at the end of the run. Returns false when this run has another end. */
     static boolean play(World world) {
         var chance = new Chance(world.plan.seed() ^ STREAM);
         var state = world.log.newest();

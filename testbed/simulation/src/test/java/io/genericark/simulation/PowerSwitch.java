@@ -135,7 +135,7 @@ final class PowerSwitch {
         });
     }
 
-    /** True when its kit-host has ended meanwhile. What AWS does with an abandoned request is not known. */
+    /** Whether the attempt has ended, or its kit-host has. What AWS does with an abandoned request is not known. */
     private boolean isGone(Progress progress) {
         return progress.end != null || machine.kitHost.powerSwitch != this;
     }

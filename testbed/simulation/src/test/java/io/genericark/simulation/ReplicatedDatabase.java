@@ -34,7 +34,7 @@ final class ReplicatedDatabase implements Invariant {
     /** The 100,000 seeds from here on have such a database, and so do those a million higher, which have a store. */
     static final long FIRST_SEED = 800_000;
 
-    /** In the upper half of them, an operator also restarts replicas. */
+    /** From this seed on, which is the upper half of the database's seeds, an operator also restarts replicas. */
     static final long FIRST_SEED_WITH_RESTARTS = 850_000;
 
     static final Tag TAG = new Tag("a0");
@@ -48,7 +48,7 @@ final class ReplicatedDatabase implements Invariant {
     private final Chance chance;
     private final SortedMap<NodeId, DatabaseKit> kits = new TreeMap<>();
 
-    /** As in MariaDB, where the primary cannot choose. */
+    /** Whether any standby may acknowledge a write, as in MariaDB, where the primary cannot choose. */
     final boolean anyStandbyAcknowledges;
 
     private final DatabaseFaults faults;
@@ -79,7 +79,7 @@ final class ReplicatedDatabase implements Invariant {
         return seed % 1_000_000 >= FIRST_SEED && seed % 1_000_000 < FIRST_SEED + 100_000;
     }
 
-    /** Before any node has joined. */
+    /** Sets the database up. Must be called before any node has joined. */
     void start() {
         world.invariants.add(this);
         world.submit(new Command.SetReplication(TAG, policy()));
@@ -213,7 +213,7 @@ final class ReplicatedDatabase implements Invariant {
         }
     }
 
-    /** Only a primary that waits for standbys is safe without its lease. */
+    /** Lets a lost primary keep running for a while if it waits for standbys: only such a primary is safe without its lease. */
     private void linger(Machine machine, DatabaseCopy copy) {
         var isLost = !machine.acting.has(TAG) && isUnreleased(machine);
         if (isLost && copy.waitsFor.count() > 0) {

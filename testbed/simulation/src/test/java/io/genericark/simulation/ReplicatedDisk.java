@@ -43,7 +43,7 @@ final class ReplicatedDisk implements Invariant {
     /** The peers that get the writes of the present writer. */
     private final SortedSet<NodeId> connected = new TreeSet<>();
 
-    /** Equal requests may belong to different cuts. */
+    /** The cut to which each request belongs. The keys are compared by identity, because equal requests may belong to different cuts. */
     private final IdentityHashMap<Command, Cut> requests = new IdentityHashMap<>();
 
     private boolean linked = true;

@@ -72,7 +72,7 @@ final class SharedStore {
                 && state.nodes().values().stream().allMatch(node -> node.role() == NodeRole.VOTER);
     }
 
-    /** As the object says that votes now. */
+    /** The vote according to the object that is the voter now. */
     StoreVote vote() {
         return vote(world.log.newest());
     }
@@ -111,7 +111,7 @@ final class SharedStore {
         return exists() && now >= awayUntil && now >= cutUntil.getOrDefault(node, 0L);
     }
 
-    /** From now on nothing is lost, and the requests of a node wait for each other. */
+    /** Switches to a model in which nothing is lost, and the requests of a node wait for each other. */
     StoreSessions useSessions(Chance itsChance) {
         sessions = new StoreSessions(world, itsChance);
         return sessions;
@@ -132,7 +132,7 @@ final class SharedStore {
         return lost;
     }
 
-    /** Of a request, or of its answer. */
+    /** A random delay of a request, or of its answer. */
     private long delay(Machine machine) {
         var calm = world.isCalm();
         var slow = !calm && (world.agenda.now() < slowUntil || chance.happens(plan.slowMillionths() / 1e6));
@@ -256,7 +256,7 @@ final class SharedStore {
         return votesFor(candidate, world.log.newest());
     }
 
-    /** The same while this was the newest state: an entry may remove the store that voted for it. */
+    /** The store's votes for a candidate, 0 or 1, while this was the newest state: an entry may remove the store that voted for it. */
     int votesFor(NodeId candidate, ClusterState state) {
         return isOf(vote(state), candidate) && reaches(candidate) ? 1 : 0;
     }

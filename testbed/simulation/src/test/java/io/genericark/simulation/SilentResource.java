@@ -26,7 +26,7 @@ final class SilentResource {
         tag = null;
     }
 
-    /** False for a kit without quickCheck, which has nothing to answer. */
+    /** Whether this is the silent resource. False for a kit without quickCheck, which has nothing to answer. */
     boolean is(Tag other) {
         var resource = other.equals(tag) ? world.log.newest().resources().get(other) : null;
         return resource != null && !resource.kit().equals(KitHost.BARE);

@@ -130,7 +130,7 @@ class SimulationTest {
         return world;
     }
 
-    /** Empty when every promise held. */
+    /** Runs a seed and describes its failure; empty when every promise held. */
     private static String failureOf(long seed) {
         var world = world(seed, Trace.none());
         try {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * is younger than the detection time. By true time.
  */
 final class StoreExcuses {
-    /** As {@code docs/guides/two-nodes.md} promises. */
+    /** The time within which an unusable store must be reported, as {@code docs/guides/two-nodes.md} promises. */
     static final long DETECTION_NANOS = 90 * World.SECOND;
 
     static final long FOR_GOOD = Long.MAX_VALUE / 4;
@@ -25,7 +25,7 @@ final class StoreExcuses {
         this.world = world;
     }
 
-    /** For so long, requests of this node fail or take longer than the limit. */
+    /** Records that, for this time, requests of this node fail or take longer than the limit. */
     void fails(NodeId node, long forNanos) {
         var now = world.agenda.now();
         var last = troubles.get(node);

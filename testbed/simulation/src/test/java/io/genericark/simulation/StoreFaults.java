@@ -7,7 +7,7 @@ final class StoreFaults {
     private enum Kind {
         /** The store answers nobody. */
         AWAY,
-        /** It answers everybody, but slowly. */
+        /** The store answers every node, but slowly. */
         SLOW,
         /** One machine does not reach the store. */
         NODE_CUT,

@@ -10,9 +10,9 @@ import io.genericark.core.Timing;
 import io.genericark.core.state.StoreTiming;
 import java.util.Map;
 
-/** The same as {@link Mutation} for the safeguards of the store's vote: two nodes, and faults between them and the store. */
+/** Does what {@link Mutation} does, for the safeguards of the store's vote: two nodes, and faults between them and the store. */
 final class StoreMutation {
-    /** The vote is taken and given back often. */
+    /** A timing with which the vote is taken and given back often. */
     private static final StoreTiming QUICK = new StoreTiming(500, 2_000);
 
     /** A release takes as long as the lease. */

@@ -26,7 +26,7 @@ record StorePlan(
         int lateVotesMillionths,
         long gapMillis,
         long changeGapMillis) {
-    /** The same store from the beginning to the end. */
+    /** Creates a plan that keeps one store from the beginning to the end. */
     StorePlan(
             @Nullable StoreTiming timing,
             int delayMillis,
@@ -73,7 +73,7 @@ record StorePlan(
                 chance.pick(List.of(0L, 0L, 15_000L)));
     }
 
-    /** Nothing goes wrong with the store. */
+    /** A copy in which nothing goes wrong with the store. */
     StorePlan calm() {
         return new StorePlan(timing, 30, 0, 0, 0, 0, 0);
     }

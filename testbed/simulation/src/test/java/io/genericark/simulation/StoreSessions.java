@@ -36,7 +36,7 @@ final class StoreSessions {
         sessions.values().forEach(session -> world.agenda.in(chance.millis(0, 1_000), session::tick));
     }
 
-    /** False for a process that has started since. */
+    /** Whether the machine's current process has a session; false for one that has started since. */
     boolean has(Machine machine) {
         return sessions.containsKey(machine.id) && of(machine).process == machine.process();
     }
@@ -45,7 +45,7 @@ final class StoreSessions {
         return Objects.requireNonNull(sessions.get(machine.id));
     }
 
-    /** Of one node process; it ends with that. */
+    /** The session of one node process, which ends with that process. */
     final class Session {
         Pace pace = Pace.QUICK;
 
@@ -64,7 +64,7 @@ final class StoreSessions {
             process = Objects.requireNonNull(machine.process());
         }
 
-        /** For the core; dropped while the last one is under way. */
+        /** Reads for the core; dropped while the last read is under way. */
         void read() {
             if (!isReading) {
                 isReading = true;
@@ -72,7 +72,7 @@ final class StoreSessions {
             }
         }
 
-        /** The same for a write. */
+        /** Writes for the core; dropped while the last write is under way. */
         void write(StoreVote vote) {
             if (!isWriting) {
                 isWriting = true;
@@ -81,7 +81,7 @@ final class StoreSessions {
             }
         }
 
-        /** As at its interval, or in a rehearsal. */
+        /** Probes the store, as a node does at its interval or in a rehearsal. */
         void probe() {
             if (isProbing) {
                 return;

@@ -13,7 +13,10 @@ final class TimingChanger {
 
     private static final long GAP_MILLIS = 6_000;
 
-    /** The last one has a short lease and a long release time, so that neither timing of a change covers the other. */
+    /**
+     * The timings to change between. The last has a short lease and a long release time, so that neither timing of a change
+     * covers the other.
+     */
     private static final List<Timing> TIMINGS =
             List.of(Timing.DEFAULT, Timing.FAST, Timing.WAN, new Timing(200, 800, 2_500, Timing.DEFAULT.driftPpm()));
 

@@ -24,9 +24,9 @@ final class TrueStates {
 
     /** What the guard can do about a service. */
     enum Kind {
-        /** It kills the processes. */
+        /** A daemon, which the guard stops by killing its processes. */
         DAEMON,
-        /** It runs a release step. */
+        /** A container, which the guard stops by running a release step. */
         CONTAINER,
         UNTRACKED
     }
@@ -48,7 +48,10 @@ final class TrueStates {
         this.world = machine.world;
     }
 
-    /** False in the runs whose kit-hosts observe nothing, and whose kits never lie about a remove. */
+    /**
+     * Whether true and reported states may differ. False in the runs whose kit-hosts observe nothing, and whose kits never
+     * lie about a remove.
+     */
     boolean differ() {
         return world.kitsMislead;
     }
@@ -79,7 +82,7 @@ final class TrueStates {
                 : new ActionResult(result.outcome(), result.reason(), result.warning(), tracking(order));
     }
 
-    /** Not after a stop has found it healthy. */
+    /** Whether a resource may fall sick, which it does not after a stop has found it healthy. */
     boolean mayFallSick(Tag tag) {
         return !healthyAtStop.contains(tag);
     }

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  */
 final class UnfinishedOperations {
     static final long FIRST_SEED = CombinedPlan.FIRST_SEED + 500_000;
-    /** With a {@link ReplicatedDatabase}. */
+    /** The first seed of the runs with a {@link ReplicatedDatabase}. */
     static final long FIRST_SEED_WITH_DATABASE = CombinedPlan.FIRST_SEED + ReplicatedDatabase.FIRST_SEED;
 
     static final Set<Safeguard> SAFEGUARDS = Set.of(
@@ -130,7 +130,7 @@ final class UnfinishedOperations {
         }
     }
 
-    /** Only where a check can notice it. */
+    /** Breaks a resource, but only where a check can notice it. */
     private void fail(Machine machine, Tag tag) {
         var resource = world.log.newest().resources().get(tag);
         if (!world.isCalm()
@@ -143,7 +143,7 @@ final class UnfinishedOperations {
         }
     }
 
-    /** No run lasts until a service counts as stable, so its next owner reports that early. */
+    /** Simulates a failure long ago. No run lasts until a service counts as stable, so its next owner reports that early. */
     private void failLongAgo(Machine owner, Tag root) {
         var policy =
                 Objects.requireNonNull(world.log.newest().resources().get(root)).policy();

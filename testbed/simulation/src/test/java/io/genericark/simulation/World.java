@@ -90,11 +90,11 @@ final class World {
     /** Whether one resource has a {@link ReplicatedDisk}. */
     boolean replicated;
 
-    /** Null unless one resource is a {@link ReplicatedDatabase}. */
+    /** The replicated database; null unless one resource is a {@link ReplicatedDatabase}. */
     @Nullable
     ReplicatedDatabase database;
 
-    /** The same on all nodes. */
+    /** What a node does when it loses quorum, which is the same on all nodes. */
     final QuorumLoss quorumLoss;
 
     private boolean calm;
@@ -110,7 +110,7 @@ final class World {
     /** Covers every timing that the cluster has had. */
     Timing covering;
 
-    /** Within every timing that the cluster has had. */
+    /** A timing that lies within every timing that the cluster has had. */
     Timing within;
 
     /** The number of changes of what physically runs on which machine. */
@@ -291,7 +291,10 @@ final class World {
         return condition.getAsBoolean();
     }
 
-    /** Without a safeguard, a run must show the harm that the safeguard prevents. For most, that is more than an outage. */
+    /**
+     * Whether an outage counts as a violation. Without a safeguard, a run must show the harm that it prevents; for most,
+     * that is more than an outage.
+     */
     boolean judgesOutages() {
         return safeguards.size() + (safeguards.contains(Safeguard.SLOW_STORE_IS_A_PROBLEM) ? 0 : 1)
                 == Safeguard.ALL.size();

@@ -37,12 +37,12 @@ class ProtocolSpecTest {
     private static final Pattern STATES = Pattern.compile("(\\d+) distinct states found");
     private static final Pattern GUARD = Pattern.compile("\"(\\w+)\"");
     private static final Pattern MODULE = Pattern.compile("(?m)^\\\\\\* MODULE (\\w+)$");
-    /** At idle priority a check may wait long for the processor, so its own time decides first. */
+    /** The most processor time of a check. At idle priority a check may wait long for the processor, so this limit decides first. */
     private static final Duration MOST_CPU = Duration.ofMinutes(10);
 
     private static final Duration MOST_WAIT = Duration.ofHours(2);
     private static final String LONG_RUN = "-XX:InlineSmallCode=1000";
-    /** A counterexample is found before optimised code pays. */
+    /** The JVM option for short runs, in which a counterexample is found before optimised code would pay. */
     private static final String SHORT_RUN = "-XX:TieredStopAtLevel=1";
 
     /** One configuration file of {@code docs/internals/spec}, and the promise that it checks. */

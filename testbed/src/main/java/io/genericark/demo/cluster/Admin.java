@@ -56,7 +56,10 @@ public final class Admin {
         });
     }
 
-    /** An earlier attempt may have had it; this node may not know that yet. */
+    /**
+     * Requires that a refused command's effect is there all the same: an earlier attempt may have had it, which this node
+     * may not know yet.
+     */
     private void requireEffect(NodeId through, long index, Predicate<ClusterState> effect, String refused) {
         Waiting.until(through + " applies entry " + index, () -> sees(through, state -> state.index() >= index));
         if (!sees(through, effect)) {

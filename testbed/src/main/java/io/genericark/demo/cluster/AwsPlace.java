@@ -34,7 +34,7 @@ public final class AwsPlace implements AutoCloseable {
     private @Nullable HybridNetwork hybrid;
     private @Nullable PeeredVpcs peeredVpcs;
 
-    /** Starts it, on any free ports. */
+    /** Starts the simulated AWS on any free ports. */
     public AwsPlace(List<NodeId> nodes) {
         this(nodes, new FreePorts());
     }
@@ -142,7 +142,7 @@ public final class AwsPlace implements AutoCloseable {
         sim.faults().add(Fault.on(region, Fault.ANY).latency(call));
     }
 
-    /** Whoever calls a region's API finds its connection closed. */
+    /** Makes a region's API close every connection. */
     public void refuse(String region) {
         sim.faults().regionDown(region);
     }
@@ -152,12 +152,12 @@ public final class AwsPlace implements AutoCloseable {
         sim.faults().regionHangs(region);
     }
 
-    /** The same for one action. */
+    /** Makes one action of a region's API hang: calls are taken, and neither performed nor answered. */
     public void hang(String region, String action) {
         sim.faults().add(Fault.on(region, action).hang());
     }
 
-    /** No packet crosses the region's borders. */
+    /** Cuts a region off: no packet crosses its borders. */
     public void isolate(String region) {
         sim.faults().isolate(region);
     }

@@ -36,7 +36,7 @@ final class Balancer {
     private final LoadBalancer made;
     private final AtomicInteger connections = new AtomicInteger();
 
-    /** Makes it, in this subnet. */
+    /** Creates the load balancer in this subnet. */
     Balancer(AwsWorld world, SimSubnet subnet, Map<NodeId, Target.Key> targets) {
         this.world = world;
         this.region = subnet.vpc().region().name();
@@ -60,7 +60,7 @@ final class Balancer {
         return made.dnsName();
     }
 
-    /** To whose instance the next connection is handed: each that may have it in turn. Empty when none may. */
+    /** The node that gets the next connection, in turn among those that receive traffic. Empty when none does. */
     Optional<NodeId> next() {
         var receiving = world.read(region, r -> r.targets().receiving(group()));
         return receiving.isEmpty()

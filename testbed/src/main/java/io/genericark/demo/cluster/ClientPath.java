@@ -73,7 +73,7 @@ public enum ClientPath {
         }
     },
 
-    /** The same in two regions, through a firewall in each. */
+    /** Clients reach a VIP that moves between two regions, through a firewall in each. */
     INSPECTION(
             "cross-region-tgw",
             List.of("ReplaceRoute", "ReplaceTransitGatewayRoute"),
@@ -193,7 +193,7 @@ public enum ClientPath {
         }
     },
 
-    /** The same between two regions, for clients in both and on premises. */
+    /** Clients reach a name in Route 53 that moves between two regions; they are in both regions and on premises. */
     PEERED_REGIONS(ROUTE53.kit, ROUTE53.writes, ROUTE53.commands.toArray(String[]::new)) {
 
         @Override
@@ -340,7 +340,7 @@ public enum ClientPath {
     public void awaitFollowed(AwsPlace aws, NodeId owner) {}
 
     /**
-     * The same commands as the demo gives them.
+     * The commands of this path, as the demo gives them.
      *
      * @param directory for files of the demo
      */
@@ -367,7 +367,7 @@ public enum ClientPath {
         return 1;
     }
 
-    /** On which the node believes to run. */
+    /** The simulated instance that the node takes for its own. */
     SimInstance instance(AwsPlace aws, NodeId node) {
         return aws.vpc().instance(node);
     }

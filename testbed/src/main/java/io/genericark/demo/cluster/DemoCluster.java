@@ -113,7 +113,7 @@ public final class DemoCluster implements AutoCloseable {
         return start(nodes, clientPath, "", installation, timeline);
     }
 
-    /** The same with further lines for the configuration of each node. */
+    /** Starts a cluster with further lines in the configuration of each node. */
     public static DemoCluster start(
             List<NodeId> nodes, ClientPath clientPath, String settings, Installation installation, Timeline timeline)
             throws IOException {
@@ -121,7 +121,7 @@ public final class DemoCluster implements AutoCloseable {
         return start(nodes, clientPath, settings, program, timeline, nodes.size() == NEED_A_STORE, DemoCluster::serve);
     }
 
-    /** The same with all kits of the installation, and with those that are added to it later. */
+    /** Starts a cluster with all kits of the installation, including those that are added to it later. */
     public static DemoCluster startWithAllKits(
             List<NodeId> nodes, ClientPath clientPath, Installation installation, Timeline timeline)
             throws IOException {
@@ -316,7 +316,7 @@ public final class DemoCluster implements AutoCloseable {
         run(process(node));
     }
 
-    /** The same with further variables in its environment. */
+    /** Starts a node with further variables in its environment. */
     public void start(NodeId node, Map<String, String> variables) throws IOException {
         process(node).variables(variables);
         start(node);
@@ -378,7 +378,7 @@ public final class DemoCluster implements AutoCloseable {
         return process(node).files();
     }
 
-    /** At which the service of a node listens. */
+    /** The port at which the service of a node listens. */
     public int servicePort(NodeId node) {
         return Objects.requireNonNull(servicePorts.get(node));
     }

@@ -39,7 +39,7 @@ public final class DemoResources {
         return List.of(SERVICE_KIT, kitOfWay);
     }
 
-    /** One for each node, because they share this machine. */
+    /** The options that give each node a port of its own, because all nodes share this machine. */
     private String ports() {
         return new TreeMap<>(servicePorts)
                 .entrySet().stream()

@@ -20,7 +20,7 @@ public final class FreePorts {
 
     private final Set<Integer> given = new HashSet<>();
 
-    /** One that is free now for TCP and UDP, and that this object has not returned before. */
+    /** A port that is free now for TCP and UDP, and that this object has not returned before. */
     public int next() {
         for (var attempt = 0; attempt < ATTEMPTS; attempt++) {
             var port = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);

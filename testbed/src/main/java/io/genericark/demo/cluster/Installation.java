@@ -37,7 +37,7 @@ public record Installation(Path home, Path dist) {
             "-Xlog:disable",
             "-Xlog:all=error:stderr");
 
-    /** Those that the launcher adds for a node. */
+    /** The JVM options that the launcher adds for a node. */
     public static final List<String> NODE_FLAGS = List.of(
             "-Xmx64m",
             "-Xms16m",
@@ -54,7 +54,7 @@ public record Installation(Path home, Path dist) {
     private static final Pattern SCRIPT_JARS = Pattern.compile(
             "/(bc[^/]*-jdk|(directconnect|ec2|elasticloadbalancingv2|iam|route53|sns|icu4j|js|python|regex|truffle)-)[^/]*$");
 
-    /** As the launcher {@code ark} told this process. */
+    /** The installation that the launcher {@code ark} has named to this process. */
     public static Installation ofThisProcess() {
         var home = told("ark.home").orElse(Path.of("")).toAbsolutePath();
         return new Installation(
@@ -100,7 +100,7 @@ public record Installation(Path home, Path dist) {
         return command;
     }
 
-    /** The same program with another home, whose scripts it runs. */
+    /** A copy with another home directory, whose scripts it runs. */
     public Installation withHome(Path other) {
         return new Installation(other, dist);
     }
@@ -167,7 +167,7 @@ public record Installation(Path home, Path dist) {
         return Path.of(Objects.requireNonNull(System.getProperty("java.home"), "java.home"));
     }
 
-    /** Its program {@code java}. */
+    /** The path of the {@code java} program that this installation uses. */
     public Path java() {
         return jdk().resolve("bin").resolve("java");
     }

@@ -95,7 +95,7 @@ public final class Ledger implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + port + "/" + path);
     }
 
-    /** Empty without an answer, as during a failover. */
+    /** Sends a request and returns the body; empty if there is no successful answer, as during a failover. */
     private Optional<String> ask(HttpRequest.Builder request) {
         try {
             var answer =

@@ -51,7 +51,7 @@ final class NodeProcess {
         return files;
     }
 
-    /** From its next start on. */
+    /** Adds environment variables, which apply from the node's next start on. */
     synchronized void variables(Map<String, String> more) {
         environment.putAll(more);
     }

@@ -93,7 +93,7 @@ public final class OneVpc {
         });
     }
 
-    /** On which this node believes to run. */
+    /** The simulated instance that the node takes for its own. */
     public SimInstance instance(NodeId node) {
         return instances.of(node);
     }

@@ -61,7 +61,7 @@ final class Orders {
         return admin.snapshot(node).filter(reply -> effect.test(reply.state())).isPresent();
     }
 
-    /** Gives one once. Blocks until it has ended. */
+    /** Runs one command line once, without a retry. Blocks until it has ended. */
     CommandOutput ask(NodeId through, String line) {
         var said = new StringWriter();
         var writer = new PrintWriter(said, true);

@@ -33,7 +33,10 @@ public final class OwnerWatch implements AutoCloseable {
             return new Run(node, firstReceivedNanos, Math.max(sentNanos, lastSentNanos));
         }
 
-        /** For how long both served, at least; a single answer within the other's run counts as a millisecond. */
+        /**
+         * The least time for which this run and the other one both served; a single answer within the other's run counts as
+         * a millisecond.
+         */
         long bothMillis(Run other) {
             if (isSingle() || other.isSingle()) {
                 return within(other) || other.within(this) ? 1 : 0;

@@ -128,7 +128,7 @@ public final class PeeredRegions {
         return sites.stream().filter(it -> it.name().equals(region)).findFirst().orElseThrow();
     }
 
-    /** On which this node believes to run. */
+    /** The simulated instance that the node takes for its own. */
     public SimInstance instance(NodeId node) {
         return instances.of(node);
     }
@@ -203,7 +203,7 @@ public final class PeeredRegions {
         return found;
     }
 
-    /** The same of all regions. */
+    /** The route tables of all regions that do not lead to this node. */
     public List<String> astray(NodeId node) {
         return names().stream().flatMap(region -> astray(region, node).stream()).toList();
     }

@@ -128,7 +128,7 @@ public final class PeeredVpcs {
         return variables;
     }
 
-    /** On which this node believes to run. */
+    /** The simulated instance that the node takes for its own. */
     public SimInstance instance(NodeId node) {
         return instances.of(node);
     }

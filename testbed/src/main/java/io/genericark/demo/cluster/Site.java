@@ -36,7 +36,7 @@ record Site(
         gatewayTables = List.copyOf(gatewayTables);
     }
 
-    /** Builds it: {@code number} is that of its addresses, and must not be used twice. */
+    /** Builds a site in a region. {@code number} selects its addresses, and must not be used twice. */
     static Site in(SimRegion region, int number, PeeredRegions.Tables wanted) {
         var blocks = "10." + number + ".";
         var vpc = region.vpc(blocks + "0.0/16", "demo");

@@ -44,7 +44,7 @@ public final class DemoPage implements Demo {
         asked = cluster.nodes().getLast();
     }
 
-    /** Serves it on a free port of the loopback address. */
+    /** Serves the demo's page on a free port of the loopback address. */
     public static PageServer serve(DemoCluster cluster, Consumer<URI> links) throws IOException {
         var page = new DemoPage(cluster);
         var address = new PageServer.Address(

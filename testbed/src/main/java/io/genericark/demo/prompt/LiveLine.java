@@ -34,7 +34,7 @@ final class LiveLine implements AutoCloseable {
         }
     }
 
-    /** While somebody else writes to the terminal. */
+    /** Clears the line and stops drawing it, so that other output can be written to the terminal. */
     void pause() {
         paused = true;
         clear();

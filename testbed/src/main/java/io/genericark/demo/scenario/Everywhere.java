@@ -31,7 +31,7 @@ final class Everywhere {
         requireNoLoop(cluster);
     }
 
-    /** The route tables of one region do not all lead to this node, those of the others do. */
+    /** Fails unless some route tables of this region do not lead to the owner, while all others do. */
     static void requireMissingOnlyIn(DemoCluster cluster, String region, NodeId owner) {
         var regions = cluster.aws().regions();
         var missing = regions.astray(region, owner);
@@ -41,7 +41,7 @@ final class Everywhere {
         requireAstray(cluster, owner, missing);
     }
 
-    /** The same, once the others have followed: on a busy machine, that may take a repair. */
+    /** Waits until only this region's route tables do not lead to the owner. On a busy machine, the others may need a repair first. */
     static void awaitMissingOnlyIn(DemoCluster cluster, String region, NodeId owner) {
         var regions = cluster.aws().regions();
         Waiting.until(
@@ -58,7 +58,7 @@ final class Everywhere {
         }
     }
 
-    /** No packet that was asked for came back to where it had been. */
+    /** Fails if any traced packet has run into a routing loop. */
     static void requireNoLoop(DemoCluster cluster) {
         var loops = cluster.aws().regions().loops();
         if (loops > 0) {

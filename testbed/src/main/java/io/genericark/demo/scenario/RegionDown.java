@@ -62,7 +62,10 @@ final class RegionDown implements Scenario {
                 + clientPath().writes(aws);
     }
 
-    /** The owner is in service without that region, and the clients' packets pass these; once it answers, all leads there directly. */
+    /**
+     * Requires that the owner is in service while a region is down, with the clients' packets passing
+     * {@code passedMeanwhile}, and that all routes lead to it directly once the region answers.
+     */
     private static void requireRepaired(DemoCluster cluster, String down, NodeId owner, List<String> passedMeanwhile) {
         var regions = cluster.aws().regions();
         Everywhere.awaitWarning(cluster, owner, down);

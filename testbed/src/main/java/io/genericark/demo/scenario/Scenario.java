@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Something that befalls a cluster in service. */
 public interface Scenario {
-    /** As given to {@code --scenario}. */
+    /** The scenario's name, as it is given to {@code --scenario}. */
     String name();
 
     /** What must come of it, in one sentence. */
@@ -25,7 +25,7 @@ public interface Scenario {
         return "";
     }
 
-    /** With how many nodes it makes sense. Two have a store as their third vote. */
+    /** The fewest nodes with which the scenario makes sense. Two have a store as their third vote. */
     default int fewestNodes() {
         return 3;
     }

@@ -26,7 +26,7 @@ public final class ScenarioRun {
         this.timeline = timeline;
     }
 
-    /** Blocks until it is over and everything is cleaned up. */
+    /** Runs the scenario, and blocks until it is over and everything is cleaned up. */
     public Verdict run() {
         timeline.tell("demo", scenario.name() + ": " + scenario.promise());
         try (var cluster =

@@ -6,7 +6,7 @@ import io.genericark.demo.cluster.ScenarioFailed;
 import io.genericark.demo.cluster.Waiting;
 import java.util.Optional;
 
-/** From one owner to the next. */
+/** Follows a service from one owner to the next. */
 final class Succession {
     private Succession() {}
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class VipWalks {
     private VipWalks() {}
 
-    /** On a busy machine the simulated AWS may answer too late; a walk changes nothing, so it is repeated then. */
+    /** Runs a VIP walk. On a busy machine the simulated AWS may answer too late; a walk changes nothing, so it is repeated then. */
     static CommandOutput walk(DemoCluster cluster, NodeId node, String command) {
         return Waiting.untilPresent(
                 "AWS answers in time for: " + command,

@@ -48,7 +48,7 @@ final class KitHostTraining {
         this.fromHost = fromHost;
     }
 
-    /** Blocks until the kit-host has ended. */
+    /** Trains a kit-host with the sample kits, and blocks until it has ended. */
     static void run(Installation program, Path directory) throws IOException, InterruptedException {
         SampleKits.writeJavaScript(directory.resolve("scripts"));
         SampleKits.writePython(directory.resolve("scripts"));
@@ -68,7 +68,7 @@ final class KitHostTraining {
         }
     }
 
-    /** The same with nothing but an executable. */
+    /** Trains the small kit-host, with nothing but an executable kit. */
     static void runPrograms(Installation program, Path directory) throws IOException, InterruptedException {
         SampleKits.writeExecutable(directory.resolve("scripts"));
         train(

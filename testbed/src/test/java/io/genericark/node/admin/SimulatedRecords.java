@@ -38,7 +38,7 @@ public final class SimulatedRecords {
         return history(log).one(id);
     }
 
-    /** The recorder is not started, so it keeps everything in memory and has no thread. */
+    /** The history of a log. Its recorder is not started, so it keeps everything in memory and has no thread. */
     private NodeHistory history(List<AppliedCommand> log) {
         var recorder = new HistoryRecorder(new HistoryFiles(directory.resolve("history")));
         log.forEach(recorder::applied);

@@ -10,7 +10,7 @@ public enum DiskHolder {
     USED_BIND_MOUNT(Fate.ENDS, "mount --bind \"$1\" \"$2\"; cd \"$2\"", ""),
     PRIVATE_NAMESPACE(Fate.SURVIVES, "", "unshare -m --propagation private"),
     SLAVE_NAMESPACE(Fate.ENDS, "", "unshare -m --propagation slave bash -c 'exec 3>\"$0/open\" \"$@\"' \"$1\""),
-    /** It has its own root and process ids, and the file system as a volume. */
+    /** A container with its own root and process ids holds the file system as a volume. */
     CONTAINER(Fate.SURVIVES, "", """
             unshare -m -p -f --kill-child bash -ec '
               mount -t tmpfs root "$1"; cd "$1"; mkdir usr volume old proc; ln -s usr/bin usr/lib usr/lib64 .
@@ -19,7 +19,7 @@ public enum DiskHolder {
             """),
     /** The kernel lets nobody unmount its copy. */
     USER_NAMESPACE(Fate.SURVIVES, "", "unshare -U -r -m"),
-    /** No process shows its mount table. */
+    /** A mount namespace that no process is in, so that none shows its mount table. */
     PINNED_NAMESPACE(
             Fate.SURVIVES,
             "exec 3< <(unshare -m bash -c 'echo $$; exec sleep infinity'); read -r pid <&3;"
@@ -35,7 +35,7 @@ public enum DiskHolder {
             Fate.SURVIVES,
             "umask 077; head -c 1M /dev/zero >\"$1/swap\"; mkswap -q \"$1/swap\"; swapon \"$1/swap\"",
             ""),
-    /** As after {@code umount -l}. */
+    /** A process works in a mount that {@code umount -l} has detached. */
     DETACHED_MOUNT(Fate.ENDS, "mount --bind \"$1\" \"$2\"; cd \"$2\"; umount -l \"$2\"; exec 2>/dev/null", "");
 
     /** A script for the end of a test that may have failed: swap files and loop devices outlast their namespace. */

@@ -32,9 +32,9 @@ public record OutputBlock(Kind kind, String steps, String indent, String body) {
 
     /** Whether the reader types the commands. */
     public enum Kind {
-        /** They are steps of the page's procedure, so a test that follows the page runs them too. */
+        /** The block's commands are steps of the page's procedure, so a test that follows the page runs them too. */
         OUTPUT,
-        /** They only illustrate a situation. */
+        /** The block's commands only illustrate a situation. */
         SAMPLE
     }
 

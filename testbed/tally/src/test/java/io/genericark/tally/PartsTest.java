@@ -77,7 +77,7 @@ class PartsTest {
                 .toList();
     }
 
-    /** By their paths from the root. Leaves out what the build is writing at the same time. */
+    /** The sources, by their paths from the root. Leaves out what the build is writing at the same time. */
     private static Map<String, String> sources() throws IOException {
         var sources = new TreeMap<String, String>();
         Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {

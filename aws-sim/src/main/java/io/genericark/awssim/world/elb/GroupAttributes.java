@@ -16,7 +16,7 @@ public record GroupAttributes(Map<String, String> values) {
         values = Map.copyOf(values);
     }
 
-    /** Those of a new group, as AWS sets them for Network Load Balancers. */
+    /** The attributes of a new target group, as AWS sets them for Network Load Balancers. */
     public static GroupAttributes of(String protocol, TargetType type) {
         boolean datagrams = Set.of("UDP", "TCP_UDP").contains(protocol);
         return new GroupAttributes(Map.ofEntries(
@@ -40,7 +40,7 @@ public record GroupAttributes(Map<String, String> values) {
         return Duration.ofSeconds(Long.parseLong(String.valueOf(values.get(DELAY))));
     }
 
-    /** These attributes and the changes, which win; AWS's error for what it does not know. */
+    /** A copy with these changes. Throws AWS's error for a key or value that it does not know. */
     public GroupAttributes with(Map<String, String> changes) {
         Map<String, String> all = new TreeMap<>(values);
         changes.forEach((key, value) -> {

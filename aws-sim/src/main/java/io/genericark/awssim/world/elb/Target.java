@@ -27,7 +27,7 @@ public record Target(
         return new Target(key, TargetHealth.of(State.INITIAL, Reason.REGISTRATION_IN_PROGRESS), 0, now, null);
     }
 
-    /** As if it had just been registered. */
+    /** A copy in the state of a target that has just been registered. */
     public Target reset() {
         return registered(key, nextProbe);
     }

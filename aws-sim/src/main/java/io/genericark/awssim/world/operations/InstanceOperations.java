@@ -39,7 +39,7 @@ public final class InstanceOperations {
         public sealed interface Device {
             int index();
 
-            /** Without {@code privateIp} the interface gets the next free address of the subnet. */
+            /** An interface that is created with the instance. Without {@code privateIp} it gets the next free address of the subnet. */
             record Created(
                     int index, SubnetId subnet, @Nullable String privateIp, String text, OnTermination onTermination)
                     implements Device {}
@@ -75,7 +75,7 @@ public final class InstanceOperations {
         return run(launch, 1).getFirst();
     }
 
-    /** This many instances of one reservation. */
+    /** Launches this many instances in one reservation. */
     public List<Instance> run(Launch launch, int count) {
         List<Instance> launched = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -185,7 +185,7 @@ public final class InstanceOperations {
         return changed;
     }
 
-    /** Without the use of its volumes' keys, the instance stays as it is, and the call does not say so. */
+    /** Starts an instance. If the key of one of its volumes cannot be used, it stays as it is, and the call does not say so. */
     public Instance start(InstanceId id) {
         boolean isLocked = region.volumes().all().stream()
                 .anyMatch(volume -> volume.attachmentTo(id).isPresent() && volume.isLocked());

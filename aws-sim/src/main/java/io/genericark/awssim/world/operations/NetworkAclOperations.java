@@ -47,7 +47,7 @@ public final class NetworkAclOperations {
         return put(new NetworkAcl(id, vpc, use, bothWays(LAST_NUMBER + 1, Action.DENY, IPV4), Map.of(), tags));
     }
 
-    /** For a VPC that gets its first IPv6 block. */
+    /** Adds the default ACL's entries for IPv6, when a VPC gets its first IPv6 block. */
     void allowIpv6(VpcId vpc) {
         with(defaultOf(vpc), bothWays(ALLOW_ALL + 1, Action.ALLOW, IPV6));
     }

@@ -95,7 +95,7 @@ public final class RouteOperations {
         region.routeTables().put(tableId, table.withoutRoute(destination));
     }
 
-    /** Whether it is the VPC's own route, wherever that leads now. */
+    /** Whether a destination is that of the VPC's own route, wherever that leads now. */
     private static boolean isLocal(RouteTable table, Destination destination) {
         return table.routes().stream()
                 .anyMatch(route ->

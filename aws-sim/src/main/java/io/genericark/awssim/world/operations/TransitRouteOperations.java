@@ -40,7 +40,7 @@ public final class TransitRouteOperations {
         this.transit = region.transit();
     }
 
-    /** An attachment has one table at most. */
+    /** Associates an attachment with a table. It can have one table at most. */
     public TransitAttachment associate(TransitTableId tableId, TransitAttachmentId id) {
         TransitTable table = available(tableId);
         TransitAttachment attachment = carrying(table, id);

@@ -61,7 +61,7 @@ public final class VpcPeeringOperations {
                 .toList();
     }
 
-    /** One of them, or AWS's error. */
+    /** The peering with this id that the account can see; throws AWS's error if there is none. */
     public VpcPeering get(VpcPeeringId id, String account) {
         return of(account).stream()
                 .filter(peering -> peering.id().equals(id))

@@ -26,7 +26,7 @@ public record HostedZone(String id, String name, String callerReference, List<Vp
     public static final List<String> NAME_SERVERS =
             List.of("ns-1.awssim.example.", "ns-2.awssim.example.", "ns-3.awssim.example.", "ns-4.awssim.example.");
 
-    /** By the name read from its end, then by type and set identifier. */
+    /** Orders record sets by their names read from the end, then by type and set identifier. */
     public static final Comparator<RecordSet> ORDER = Comparator.comparing((RecordSet r) -> reversed(r.name()))
             .thenComparing(RecordSet::type)
             .thenComparing(r -> r.setIdentifier().orElse(""));
@@ -66,7 +66,7 @@ public record HostedZone(String id, String name, String callerReference, List<Vp
         return recordName.equals(name) || recordName.endsWith("." + name);
     }
 
-    /** In lower case, with the final dot, and without escapes such as {@code \052} for an asterisk. */
+    /** A name in lower case, with the final dot, and without escapes such as {@code \052} for an asterisk. */
     public static String canonical(String name) {
         String plain = ESCAPE.matcher(name)
                 .replaceAll(found -> Matcher.quoteReplacement(
@@ -75,7 +75,7 @@ public record HostedZone(String id, String name, String callerReference, List<Vp
         return lower.endsWith(".") ? lower : lower + ".";
     }
 
-    /** As Route 53 writes it: everything but letters, digits, hyphens and underscores is escaped. */
+    /** A name as Route 53 writes it: everything but letters, digits, hyphens and underscores is escaped. */
     public static String escaped(String name) {
         return SPECIAL.matcher(name)
                 .replaceAll(found -> Matcher.quoteReplacement(

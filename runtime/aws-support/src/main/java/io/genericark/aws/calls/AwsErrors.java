@@ -40,17 +40,17 @@ public final class AwsErrors {
         }
     }
 
-    /** The JDK's HTTP client discards the body of a 401. EC2 sends 401 only for bad credentials. */
+    /** Stands for the error code of a 401, whose body the JDK's HTTP client discards. EC2 sends 401 only for bad credentials. */
     private static final String BODILESS_AUTH_FAILURE = "HTTP 401";
 
-    /** EC2 could not use the key of a volume, whatever the reason. */
+    /** The code with which EC2 says that it could not use the key of a volume, whatever the reason. */
     public static final String KEY_REFUSED = "CustomerKeyHasBeenRevoked";
 
     private static final String AUTH_FAILURE = "AuthFailure";
     /** What EC2 means by AuthFailure with status 400, for example for the Elastic IP of a load balancer. */
     private static final Entry NOT_YOURS =
             new Entry(DENIED, "this account may not use a resource that %s names", "correct the resource's parameters");
-    /** The SDK has no exception type for this, only a message. */
+    /** The SDK's message when it finds no credentials; it has no exception type for that. */
     private static final String NO_CREDENTIALS = "Unable to load credentials";
 
     /** Policies that deny what the role's own allows. AWS names them only in its message. */
@@ -151,7 +151,10 @@ public final class AwsErrors {
                 && (THROTTLED.contains(codeOf(error)) || saysThrottled(error));
     }
 
-    /** The SDK reports a metadata service that does not answer for a moment in the same way as a missing instance profile. */
+    /**
+     * The failure for missing credentials. The SDK reports a metadata service that does not answer for a moment in the same
+     * way as a missing instance profile.
+     */
     private static KitException withoutCredentials(AwsCall call, SdkException error) {
         return says(error, "Failed to load credentials from IMDS")
                 ? told(

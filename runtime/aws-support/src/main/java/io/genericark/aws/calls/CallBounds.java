@@ -155,7 +155,7 @@ public final class CallBounds {
         }
     }
 
-    /** A read ends before its action does, so that the action can say which read it was. */
+    /** The time that reads may take: a little less than the action has, so that the action can say which read timed out. */
     private Duration leftForReads() {
         return atLeastShortest(timeLeft.get().multipliedBy(9).dividedBy(10));
     }

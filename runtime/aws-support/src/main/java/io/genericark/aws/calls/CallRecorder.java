@@ -30,7 +30,7 @@ final class CallRecorder implements ExecutionInterceptor {
 
     private static final String TOKEN = "NextToken";
     private static final String RAW = "AsString";
-    /** EC2 documents this state, but its API model lacks it. */
+    /** A value that is not reported as unknown: EC2 documents this state, although its API model lacks it. */
     private static final String DOCUMENTED = "InternetGatewayAttachment.state = available";
 
     private static final ExecutionAttribute<Long> BEGAN = new ExecutionAttribute<>("io.genericark.aws.Began");

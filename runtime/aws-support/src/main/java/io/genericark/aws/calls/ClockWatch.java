@@ -25,7 +25,7 @@ import software.amazon.awssdk.http.SdkHttpRequest;
  */
 final class ClockWatch implements ExecutionInterceptor {
 
-    /** A smaller difference can come from rounding to whole seconds and from a slow reply. */
+    /** The smallest clock difference that is reported. A smaller one can come from rounding to whole seconds and from a slow reply. */
     private static final Duration DOUBTFUL = Duration.ofSeconds(30);
 
     private static final Duration REFUSED = Duration.ofMinutes(5);

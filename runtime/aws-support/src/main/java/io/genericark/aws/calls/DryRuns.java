@@ -49,7 +49,7 @@ public final class DryRuns {
     /** A call of the kit's own code. */
     @FunctionalInterface
     public interface Call {
-        /** Makes it; always throws, with EC2's reply to the dry run. */
+        /** Makes the call, which always throws, with EC2's reply to the dry run. */
         void make() throws KitException;
     }
 

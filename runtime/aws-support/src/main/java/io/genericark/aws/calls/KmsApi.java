@@ -33,7 +33,7 @@ record KmsApi(SdkHttpClient http, AwsCredentialsProvider credentials, AwsClients
 
     /** @param state as KMS writes it, such as {@code PendingDeletion} */
     record Key(boolean isManagedByAws, String state) {
-        /** A multi-Region key is {@code Updating} while its primary region changes, and works meanwhile. */
+        /** Whether the key can be used. A multi-Region key is {@code Updating} while its primary region changes, and works meanwhile. */
         boolean isEnabled() {
             return state.equals("Enabled") || state.equals("Updating");
         }

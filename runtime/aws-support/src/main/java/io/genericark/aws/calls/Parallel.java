@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Parallel {
 
-    /** Below EC2's burst limit of 50 mutating calls, so that one takeover does not throttle itself. */
+    /** The most concurrent calls: below EC2's burst limit of 50 mutating calls, so that one takeover does not throttle itself. */
     public static final int WIDTH = 16;
 
     /** The reason for parts that were still running when the action ended. */

@@ -37,7 +37,7 @@ public record PolicySimulation(AwsClients clients, Place place, CallBounds bound
         ALLOWED,
         /** No policy of the role allows the call. The resource's own policy still may. */
         NOT_ALLOWED,
-        /** A policy or the permissions boundary forbids it. */
+        /** A policy or the permissions boundary forbids the call. */
         DENIED,
         UNKNOWN
     }

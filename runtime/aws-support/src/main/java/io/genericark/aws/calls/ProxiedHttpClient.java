@@ -28,7 +28,7 @@ final class ProxiedHttpClient implements SdkHttpClient {
     private final SdkHttpClient client;
     private final Map<Boolean, Proxies> parsed = new ConcurrentHashMap<>();
 
-    /** The JDK reuses a connection only for the same authenticator. */
+    /** One authenticator for each proxy login, because the JDK reuses a connection only for the same authenticator. */
     private final Map<String, Authenticator> logins = new ConcurrentHashMap<>();
 
     /** A request that was meant for a proxy has failed. */

@@ -34,7 +34,10 @@ public record VpcRoute(String table, String destination, String target) {
         }
     }
 
-    /** EC2 has no error code of its own for this: only the text tells it from an invalid parameter. */
+    /**
+     * Whether a call failed because the route no longer exists. EC2 has no code for that: only the text tells it from an
+     * invalid parameter.
+     */
     private static boolean isGone(KitException e) {
         return e.getCause() instanceof AwsServiceException answer
                 && answer.awsErrorDetails() != null

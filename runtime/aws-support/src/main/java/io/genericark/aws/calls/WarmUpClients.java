@@ -43,7 +43,6 @@ public final class WarmUpClients implements AutoCloseable {
     /** A call of the kit's own code. */
     @FunctionalInterface
     public interface Call<R> {
-        /** Makes it. */
         R make() throws KitException;
     }
 

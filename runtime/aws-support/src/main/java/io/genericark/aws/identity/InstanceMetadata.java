@@ -116,7 +116,7 @@ public final class InstanceMetadata {
         }
     }
 
-    /** The service is on the machine itself: no proxy can reach it. */
+    /** An HTTP client without a proxy, because no proxy can reach the metadata service of this machine. */
     private static HttpClient client() {
         return HttpClient.newBuilder()
                 .proxy(HttpClient.Builder.NO_PROXY)

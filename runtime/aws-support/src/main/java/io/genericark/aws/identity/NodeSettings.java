@@ -61,7 +61,7 @@ public record NodeSettings(
     }
 
     /**
-     * Parses them.
+     * Parses the settings from a resource's parameters.
      *
      * @throws IllegalArgumentException with a message for the operator if one is invalid
      */

@@ -88,7 +88,7 @@ public record CidrBlock(IpAddress base, int prefix) {
         return IntStream.range(prefix, other.prefix).mapToObj(other::sibling).toList();
     }
 
-    /** The block whose addresses are like these before a bit, and differ in that. */
+    /** The block whose addresses agree with this one's before the given bit, and differ in that bit. */
     private CidrBlock sibling(int bit) {
         byte[] address = base.value().getAddress();
         int at = bit / Byte.SIZE;

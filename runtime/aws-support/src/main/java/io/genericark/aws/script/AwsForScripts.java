@@ -43,7 +43,7 @@ public final class AwsForScripts implements ScriptLibrary {
     private final AwsClients clients;
     private final InstanceMetadata metadata = new InstanceMetadata();
 
-    /** Created with the first call of a script; each client is created when first needed. */
+    /** Creates the library, which happens at the first call of a script. Each client is created when first needed. */
     public AwsForScripts() {
         this(new AwsClients());
     }
@@ -137,7 +137,10 @@ public final class AwsForScripts implements ScriptLibrary {
         return (SdkPojo) builder.overrideConfiguration(bounds).build();
     }
 
-    /** The SDK guarantees that client and builder match, but reflection cannot express that. */
+    /**
+     * The cached client of this class. The types are raw: the SDK guarantees that client and builder match, but reflection
+     * cannot express that.
+     */
     @SuppressWarnings({"unchecked", "rawtypes"})
     private Object clientFor(Class<? extends SdkAutoCloseable> client, AwsClients.Place place, boolean writes) {
         Supplier builder = () -> invoke(member(client, "builder"), null);

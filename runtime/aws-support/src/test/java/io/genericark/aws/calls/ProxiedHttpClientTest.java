@@ -118,7 +118,7 @@ class ProxiedHttpClientTest {
             return "http://127.0.0.1:" + socket.getLocalPort();
         }
 
-        /** Known before the request is answered. */
+        /** The request line, which is known before the request is answered. */
         String line() {
             return line.get();
         }

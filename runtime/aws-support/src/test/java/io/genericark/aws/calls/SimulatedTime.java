@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Runs real threads by a clock that jumps to the next deadline when all of them wait. Computing takes no time, whatever the machine's load. */
 public final class SimulatedTime implements Scheduler, Pause {
 
-    /** One scan can miss a thread that another has woken meanwhile. */
+    /** How many scans in a row must find all threads waiting: a single one can miss a thread that another has woken meanwhile. */
     private static final int QUIET_SCANS = 4;
 
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -121,7 +121,7 @@ public final class SimulatedTime implements Scheduler, Pause {
         at(after(time), () -> {}).rung.await();
     }
 
-    /** For the timeouts of the SDK. */
+    /** An executor on simulated time, for the timeouts of the SDK. */
     ScheduledExecutorService timeouts() {
         return new ScheduledThreadPoolExecutor(0) {
             @Override

@@ -22,7 +22,7 @@ public interface AwsUnderTest extends AutoCloseable {
     /** The next calls of this action meet trouble. */
     void disturb(String action, Trouble trouble, int times);
 
-    /** From now on AWS is out of reach at the endpoint returned. */
+    /** Returns an endpoint at which AWS is out of reach from now on. */
     URI unreachable();
 
     /** Forgets the calls made so far. */

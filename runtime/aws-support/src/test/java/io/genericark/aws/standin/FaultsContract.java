@@ -40,7 +40,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 public abstract class FaultsContract {
 
     private static final String KIT_KEY = "AKIATESTTESTTESTTEST";
-    /** Less than a call may take here. */
+    /** A long time that is still less than a call may take here. */
     private static final Duration LONG = Duration.ofMinutes(1);
 
     /** What is left of an action that tries again until its time is used up; the first look may take all of it. */
@@ -51,7 +51,7 @@ public abstract class FaultsContract {
 
     private static final String OTHER_REGION = "eu-west-1";
 
-    /** No resolver is asked for a name with a part of 64 letters. */
+    /** A URL that fails without asking a resolver, because a label of its name has 64 letters. */
     private static final String UNRESOLVABLE = "http://" + "x".repeat(64) + ".invalid";
 
     protected final SimUnderTest aws = new SimUnderTest();

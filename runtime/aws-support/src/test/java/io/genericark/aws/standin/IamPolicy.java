@@ -17,7 +17,7 @@ public record IamPolicy(List<Statement> statements) {
     /** What one statement allows, on what, and whether under a condition. */
     public record Statement(String id, Set<String> actions, Set<String> resources, JsonNode condition) {
 
-        /** Whether it allows something that changes something. */
+        /** Whether the policy allows any action that changes something. */
         public boolean isWriting() {
             return !actions.stream().allMatch(IamPolicy::isRead);
         }

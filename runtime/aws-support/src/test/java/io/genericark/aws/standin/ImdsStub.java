@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** As much of an instance metadata service as the kits ask for; moto has none. */
+/** A stub with as much of an instance metadata service as the kits ask for; moto has none. */
 final class ImdsStub {
 
     private static final String MAC = "02:00:00:00:00:01";

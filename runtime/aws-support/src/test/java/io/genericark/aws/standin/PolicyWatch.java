@@ -38,7 +38,7 @@ public final class PolicyWatch implements AfterEachCallback, AfterAllCallback {
         this.accessKey = accessKey;
     }
 
-    /** Also watches what the kit calls here. */
+    /** Adds a simulator whose calls are watched too. */
     public SimUnderTest watch(SimUnderTest aws) {
         watched.add(aws);
         return aws;

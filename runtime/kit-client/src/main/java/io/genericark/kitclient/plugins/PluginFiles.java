@@ -41,7 +41,7 @@ public final class PluginFiles {
         this.program = directories.program();
     }
 
-    /** Whether the kit-host loads it. */
+    /** Whether the kit-host loads a plugin file. */
     public enum State {
         ENABLED,
         DISABLED,
@@ -76,7 +76,7 @@ public final class PluginFiles {
             return version.isEmpty() ? id : id + " " + version;
         }
 
-        /** Whether it says so; only its place or its content proves that. */
+        /** Whether the file names this project as its provider; only its place or its content proves that. */
         public boolean isOfTheProject() {
             return provider.equals(PROVIDER);
         }

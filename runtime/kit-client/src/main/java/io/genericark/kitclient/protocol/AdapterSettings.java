@@ -19,7 +19,7 @@ public record AdapterSettings(Path ocfRoot, String systemctl, Path work, Path st
         this(ocfRoot, systemctl, work, state, state.resolve("release"));
     }
 
-    /** Paths are absolute. */
+    /** Makes all paths absolute. */
     public AdapterSettings {
         ocfRoot = ocfRoot.toAbsolutePath();
         work = work.toAbsolutePath();

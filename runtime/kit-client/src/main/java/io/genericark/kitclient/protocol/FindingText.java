@@ -13,7 +13,7 @@ public final class FindingText {
         return finding.what() + ": " + finding.why() + ". Next: " + finding.next();
     }
 
-    /** One after the other. */
+    /** Several findings, one after the other in one line. */
     public static String of(List<Preflight.Finding> findings) {
         return findings.stream().map(FindingText::of).collect(Collectors.joining(". Also, "));
     }

@@ -23,7 +23,7 @@ import org.slf4j.event.Level;
 })
 public sealed interface FromHost {
 
-    /** The first message: from now on it answers each action by its deadline, also while it loads kits. */
+    /** The kit-host's first message: from now on it answers each action by its deadline, also while it loads kits. */
     record Started() implements FromHost {}
 
     /**

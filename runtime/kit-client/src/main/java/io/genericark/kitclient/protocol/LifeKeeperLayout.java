@@ -23,7 +23,7 @@ public final class LifeKeeperLayout {
         }
     }
 
-    /** One script, under each of these names. */
+    /** The commands of LifeKeeper that are provided. All of them are one script, installed under each of these names. */
     public static final List<Group> COMMANDS = List.of(
             new Group(
                     "bin",

@@ -89,7 +89,10 @@ final class CleanupTests {
                 : took + "; the default release time is " + FENCE_MILLIS + " ms";
     }
 
-    /** The guard kills these with the whole node, but cannot find them when it has to release one resource. */
+    /**
+     * Fails if the restore has left untagged processes. The guard kills those with the whole node, but cannot find them
+     * when it has to release one resource.
+     */
     private static void requireTagged(Set<Long> untagged) throws Broken {
         if (!untagged.isEmpty()) {
             String names = untagged.stream()
@@ -103,7 +106,7 @@ final class CleanupTests {
         }
     }
 
-    /** Uses a real guard process, so that it does the same here as on a node. */
+    /** Releases the resource with a real guard process, so that the same happens here as on a node. */
     private static ReleaseReport release(KitFixture fixture) throws Exception {
         Path directory = fixture.place().directory();
         GuardAnswer answer = new GuardAnswer();

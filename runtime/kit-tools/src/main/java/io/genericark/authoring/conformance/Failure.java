@@ -69,7 +69,7 @@ final class Failure {
                 .toList();
     }
 
-    /** A node acts on a deepCheck that fails, and on a quickCheck that fails or gets no answer. */
+    /** Tests that a frozen service is noticed. A node acts on a deepCheck that fails, and on a quickCheck that fails or gets no answer. */
     private static String noticed(KitFixture fixture) throws Exception {
         if (fixture.can(Ability.DEEP_CHECK)) {
             FromHost.Finished deep = fixture.act(KitAction.DEEP_CHECK);
@@ -96,7 +96,7 @@ final class Failure {
                 "when the service does not answer, return 'unanswered' from quickCheck, or 'failed' from deepCheck");
     }
 
-    /** A check judges the service as it is. It does not repeat a choice that only a restore has to make. */
+    /** Tests that a check judges the running service as it is, and does not fail on an obstacle that only the next restore would meet. */
     static String hindered(KitFixture fixture) throws Exception {
         fixture.needs(Ability.QUICK_CHECK, "quickCheck, so the resource is not monitored");
         List<String> command = fixture.subject().hindering();

@@ -19,7 +19,7 @@ final class FaultInjector {
 
     private FaultInjector() {}
 
-    /** Breaks it, and returns how. */
+    /** Breaks the service, and returns a description of how. */
     static String of(KitFixture fixture) throws NotTried, IOException, InterruptedException {
         Subject subject = fixture.subject();
         if (!subject.breaking().isEmpty()) {

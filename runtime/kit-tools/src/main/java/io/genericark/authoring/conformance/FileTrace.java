@@ -34,7 +34,7 @@ record FileTrace(Map<Path, FileTime> changed) {
         return new FileTrace(found);
     }
 
-    /** Files that were created or changed since. */
+    /** The files that were created or changed since this trace was taken. */
     List<String> changedNow(KitFixture fixture) {
         List<String> different = new ArrayList<>();
         new TreeMap<>(of(fixture).changed).forEach((file, time) -> {

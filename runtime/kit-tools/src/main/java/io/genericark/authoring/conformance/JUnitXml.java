@@ -12,7 +12,6 @@ public final class JUnitXml {
 
     private JUnitXml() {}
 
-    /** Returns the document. */
     public static String of(String kit, List<Result> results) {
         StringWriter text = new StringWriter();
         try {

@@ -233,7 +233,7 @@ public final class KitFixture implements AutoCloseable {
         return seen;
     }
 
-    /** The first result that is an answer: a node does not act on a single silence, either. */
+    /** Repeats quickCheck until it gets an answer, because a node does not act on a single silence either. */
     FromHost.Finished checkUntilAnswered() throws Exception {
         return checkUntil(outcome -> outcome != Outcome.UNANSWERED);
     }
@@ -339,7 +339,7 @@ public final class KitFixture implements AutoCloseable {
         return killed.complete() ? "" : "processes " + killed.left() + " could not be stopped";
     }
 
-    /** Ignores failures: whether remove works is tested separately. */
+    /** Removes a resource after a test, and ignores failures: whether remove works is tested separately. */
     private void remove(TestedResource resource) throws InterruptedException {
         try {
             host().lease(Duration.ofDays(1));

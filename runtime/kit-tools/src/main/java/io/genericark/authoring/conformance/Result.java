@@ -14,7 +14,7 @@ public record Result(String name, String sentence, Verdict verdict, String text,
 
     /** The outcome of a test. */
     public enum Verdict {
-        /** Kept. */
+        /** The kit keeps this promise of the contract. */
         PASS,
         /** The kit does not keep this promise of the contract. */
         FAIL,

@@ -74,7 +74,7 @@ final class SideBySide {
         }
     }
 
-    /** The second resource can be in the way of itself only where the author said that both can run. */
+    /** Requires an action of the second resource to succeed. A failure is the kit's fault only if the author said that both can run. */
     private void mustRun(FromHost.Finished seen, Outcome wanted, String action) throws Broken, NotTried {
         if (seen.outcome() == wanted) {
             return;

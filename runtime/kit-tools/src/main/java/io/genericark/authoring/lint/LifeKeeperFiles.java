@@ -51,7 +51,10 @@ final class LifeKeeperFiles {
         return String.valueOf(found.group(1)).replaceAll("/+", "/").substring(1);
     }
 
-    /** A file of this machine counts only in ark's directory, not in an installation of LifeKeeper. */
+    /**
+     * Whether a script will find this path. A file of this machine counts only in ark's directory, not in an installation
+     * of LifeKeeper.
+     */
     private static boolean willExist(String path) {
         return LifeKeeperLayout.has(path)
                 || path.equals(LifeKeeperLayout.USERS_MODULES)

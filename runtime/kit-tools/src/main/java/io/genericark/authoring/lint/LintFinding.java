@@ -28,7 +28,7 @@ public record LintFinding(String file, int line, @JsonIgnore Diagnostic diagnost
         return new LintFinding(file, line, inEnglish(Severity.INFO, text, next));
     }
 
-    /** Findings are shown in English only. */
+    /** A diagnostic with literal texts, because lint findings are shown in English only. */
     private static Diagnostic inEnglish(Severity severity, String text, String next) {
         return new Diagnostic(severity, Message.literal(text), Message.EMPTY, Message.literal(next));
     }

@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 /** Checks the lines of a script in any language. */
 final class ScriptText {
 
-    /** Released kits may have helpers with names like these, such as {@code fence.sh}, and must still pass. */
+    /**
+     * The actions whose spelling is not checked: released kits may have helpers with similar names, such as
+     * {@code fence.sh}, and must still pass.
+     */
     private static final Set<KitAction> UNCHECKED = Set.of(
             KitAction.STANDBY_CHECK,
             KitAction.FENCE,
@@ -105,7 +108,7 @@ final class ScriptText {
                 .find();
     }
 
-    /** Python may also write {@code quick_check}. */
+    /** Whether a name is a valid spelling of a known action. Python may also write {@code quick_check}. */
     private static boolean accepted(String known, String name, boolean python) {
         return known.equals(name)
                 || (python && name.equals(known.replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT)));

@@ -241,7 +241,7 @@ final class NodeAdmin implements AdminService {
         }
     }
 
-    /** The warning of a resource here that the kit's present files would harm. */
+    /** Why a push of the kit is held back: the warning of a local resource that the kit's current files would harm. */
     private Optional<String> whyHeldBack(String kit, FromHost.Ready ready) {
         var state = replicatedState.state();
         return state.resources().values().stream()

@@ -23,7 +23,7 @@ final class NodeAudit {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAudit.class);
     private static final int LONGEST = 500;
 
-    /** Who may only read must not be able to push the requests of others out of the trail. */
+    /** The least time between two recorded denials of a read-only user, who must not be able to push others' requests out of the trail. */
     private static final long BETWEEN_DENIALS_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
     private final NodeId self;

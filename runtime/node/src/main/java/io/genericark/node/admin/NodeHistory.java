@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 
 /** Answers requests for operations. Blocks on the disk. */
 final class NodeHistory {
-    /** A node has little memory. */
+    /** The most operations in one answer, because a node has little memory. */
     private static final int MOST = 1_000;
 
     private final NodeId self;

@@ -55,7 +55,7 @@ final class NodeLogs {
         this.delaysSince = delaysSince;
     }
 
-    /** Where this node keeps what it is asked for. */
+    /** The audit trail in which this node records the requests that it gets. */
     NodeAudit ofThisNode() {
         return new NodeAudit(self, trail);
     }
@@ -83,7 +83,10 @@ final class NodeLogs {
         }
     }
 
-    /** The resource and its hierarchy; none for all lines. */
+    /**
+     * The names that a log line must mention to match a tag: all resources of its hierarchy. Empty, which matches all
+     * lines, without a tag.
+     */
     private List<String> names(String tag) {
         if (tag.isEmpty()) {
             return List.of();

@@ -17,8 +17,10 @@ import java.util.function.Supplier;
 record PushReview(NodeId self, Supplier<ClusterState> state, PeerRequests peers, PushedKits pushed) {
 
     /**
-     * @param to empty for all nodes
-     * @param overwrite the nodes on which the push may replace them
+     * Finds the files that were edited on other nodes, and that a push would replace.
+     *
+     * @param to the nodes to push to; empty for all
+     * @param overwrite the nodes on which the push may replace edited files
      */
     AdminReply.KitEdited ask(String kit, Set<NodeId> to, List<PushedFile> files, Set<NodeId> overwrite) {
         var hashes = ScriptsDirectory.hashes(files);

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  * outbox. The node that joined first sends, so a node that returns takes nothing over. For one thread; blocks on the disk.
  */
 public final class AlertMonitor {
-    /** A node that has just joined does not know yet which others can send. */
+    /** How long after joining a node assumes that its peers can send alerts, because it does not know yet which ones can. */
     private static final long PEERS_KNOWN_MILLIS = 10_000;
 
     private static final int FAILURES_TOLERATED = 3;
@@ -85,7 +85,7 @@ public final class AlertMonitor {
     public interface Sending {
         boolean isRunning();
 
-        /** Starts it, unless it runs, or has just failed. */
+        /** Starts the process, unless it is running or has just failed. */
         void start(long now) throws IOException;
 
         Optional<Diagnostic> problem();
@@ -158,7 +158,7 @@ public final class AlertMonitor {
         return problems;
     }
 
-    /** Whether everybody who wants to know has been told of the reboot for this reason. Any thread. */
+    /** Whether the alert about a reboot for this reason has reached every destination that wants it. Thread-safe. */
     public boolean hasTold(Message rebootReason) {
         return toldReboot.equals(rebootReason);
     }
@@ -209,7 +209,7 @@ public final class AlertMonitor {
         toldReboot = reboot.isTold(delivered) ? moment.reboot() : Message.EMPTY;
     }
 
-    /** A node that starts or stops knows of no obstacle, but has no quorum either. */
+    /** Whether this node has lost quorum, as an observation. A node that is starting or stopping has no quorum, but no obstacle either. */
     private Observation ofQuorum(Moment moment) {
         if (!moment.obstacle().isEmpty()) {
             return new Observation.Present(moment.obstacle());
@@ -221,7 +221,7 @@ public final class AlertMonitor {
         return isRemoved ? new Observation.Absent(Alert.Outcome.CLOSED) : new Observation.Unknown();
     }
 
-    /** The hellos to others name it. */
+    /** Whether the identity of the consensus log is known. It comes from this node's hellos, which a single node does not send. */
     private boolean isLogKnown(ClusterState state) {
         return state.nodes().size() == 1 || !news.log().equals(Datagram.Hello.NONE);
     }
@@ -329,7 +329,7 @@ public final class AlertMonitor {
                 .toList();
     }
 
-    /** What other nodes tell, or told last. */
+    /** The delivery progress that each other node has last shared. */
     private SortedMap<NodeId, SharedProgress> peers() {
         var peers = new TreeMap<NodeId, SharedProgress>();
         news.ofPeers()
@@ -348,7 +348,7 @@ public final class AlertMonitor {
                 .isPresent();
     }
 
-    /** An earlier version cannot, and neither can a node without alerts.conf. */
+    /** Whether a peer can send alerts. One of an earlier version cannot, and neither can one without alerts.conf. */
     private boolean canSend(ClusterNode node) {
         var told = news.ofPeers().get(node.id().value());
         return told != null

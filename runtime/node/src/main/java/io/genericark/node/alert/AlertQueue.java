@@ -116,7 +116,10 @@ final class AlertQueue {
         }
     }
 
-    /** What waits is derived again when this node is the sender; meanwhile another one may have ended it. */
+    /**
+     * Withdraws all waiting alerts. They are derived again when this node is the sender; meanwhile another node may end
+     * their incidents.
+     */
     void withdrawAll() throws IOException {
         withdraw(entry -> true);
     }
@@ -144,7 +147,7 @@ final class AlertQueue {
         }
     }
 
-    /** One destination in one tick. */
+    /** Queues the notices that are due for one destination in one tick. */
     private final class Turn {
         private final Destination destination;
         private final Set<OutboxEntry> waiting;
@@ -160,7 +163,7 @@ final class AlertQueue {
             this.sender = sender;
         }
 
-        /** What the destination has got after this; the notice is in it unless it has to wait. */
+        /** Handles one notice and returns the destination's new progress, which includes the notice unless that has to wait. */
         DeliveryProgress take(Notice notice, DeliveryProgress known) throws IOException {
             if (ended.contains(notice.id()) || notice.dueMillis() > now) {
                 return known; // a beginning that is over waits for its end

@@ -42,7 +42,7 @@ record Incident(
      * @param mayFlap whether short appearances add up
      */
     record Subject(Topic topic, String key, List<String> tags, long noticedMillis, boolean mayFlap) {
-        /** Short enough for a heartbeat. */
+        /** A hash of the topic and the key, short enough to send in a heartbeat. */
         int code() {
             return NoticeId.of(0, topic + " " + key).code();
         }
@@ -55,7 +55,7 @@ record Incident(
         /** The incident was open before and after commands that this node missed, but may have ended and begun again in between. */
         CARRIED,
         DERIVED,
-        /** The node that sends uses this id. */
+        /** The node that sends the alerts uses this id. */
         CONFIRMED
     }
 
@@ -83,7 +83,7 @@ record Incident(
         return new Incident(subject, certainty, followedSince, delayMillis, reported || isDue, beginning, null);
     }
 
-    /** Remembers who may get the beginning, if that is due. */
+    /** If the beginning is due, a copy that counts as reported and remembers which destinations may get it. */
     Incident telling(List<Destination> destinations, long now) {
         if (end != null || beginning.dueMillis() > now) {
             return this;

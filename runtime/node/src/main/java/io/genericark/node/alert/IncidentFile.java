@@ -48,7 +48,7 @@ final class IncidentFile {
         return written.incidents();
     }
 
-    /** Incidents belong to this log from now on. False if those that were read belong to another one. */
+    /** Binds the incidents to this consensus log. Returns false if those that were read belong to another log. */
     boolean bindTo(UUID present) {
         var isSame = log.isEmpty() || log.equals(present.toString());
         log = present.toString();

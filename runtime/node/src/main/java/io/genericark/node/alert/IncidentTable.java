@@ -19,7 +19,7 @@ final class IncidentTable {
     private static final int MOST_SINGLE = 500;
     private static final int MOST_DELIVERED = 100;
 
-    /** An end is lost only if a destination stays unreachable for so many more. */
+    /** The most end notices that are kept. One is lost only if a destination stays unreachable while this many more incidents end. */
     private static final int MOST_ENDS = 2_000;
 
     private final SortedMap<String, Incident> open = new TreeMap<>();
@@ -68,8 +68,8 @@ final class IncidentTable {
     }
 
     /**
-     * A peer has seen an end that this node may have missed. If this node has ended the incident by itself, afterwards, the two notices
-     * become one.
+     * Adds an end that a peer has seen, and this node may have missed. If this node has since ended the incident by itself,
+     * the two notices become one.
      */
     void addMissed(Notice end) {
         var id = end.alert().id();
@@ -88,7 +88,7 @@ final class IncidentTable {
         add(end.with(own.orElse(end).alert()).with(audience));
     }
 
-    /** Whether this node has seen that end itself, or that the problem has come back since. */
+    /** Whether this node has seen the given end of the incident itself, or has seen the problem come back since. */
     private static boolean hasSeen(Incident incident, NoticeId end) {
         var own = incident.end();
         return incident.followedSince() < end.index()
@@ -129,7 +129,7 @@ final class IncidentTable {
         }
     }
 
-    /** Keeps the newest. */
+    /** Drops the oldest finished notices that exceed the limits. */
     void trim() {
         if (finished.size() > MOST_SINGLE) {
             trim(notice -> notice.ends() == null, MOST_SINGLE);

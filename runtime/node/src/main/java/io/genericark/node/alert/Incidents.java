@@ -62,7 +62,7 @@ final class Incidents {
         return index;
     }
 
-    /** Whether it has been given a state or a command. */
+    /** Whether a state or a command has been applied yet. */
     boolean hasBegun() {
         return operations.index() > 0;
     }
@@ -134,7 +134,7 @@ final class Incidents {
         table.replaceAll(Incident::confirmed);
     }
 
-    /** Everything that has had a beginning, until every destination has its end. */
+    /** The incidents to share with peers: each one whose beginning was reported, until every destination has received its end. */
     List<SharedIncident> shared() {
         var shared = new ArrayList<SharedIncident>();
         table.open().stream()

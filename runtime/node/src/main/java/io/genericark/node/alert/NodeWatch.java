@@ -128,7 +128,7 @@ final class NodeWatch {
         return Stream.concat(ends.stream(), Stream.ofNullable(begun)).toList();
     }
 
-    /** Whether it has begun, and all destinations know. */
+    /** Whether the incident has begun, and its beginning has been delivered to all destinations. */
     boolean isTold(Predicate<NoticeId> delivered) {
         return begun != null && delivered.test(begun.id());
     }

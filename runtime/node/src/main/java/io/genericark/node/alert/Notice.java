@@ -18,10 +18,10 @@ record Notice(
         long dueMillis) {
     static final long AT_ONCE = Long.MIN_VALUE;
 
-    /** What an end has to know of its beginning. */
+    /** What an end notice has to know of the incident's beginning: its id, and who received it. */
     record Beginning(NoticeId id, Audience audience) {}
 
-    /** The only message about something. */
+    /** A notice that stands alone, and is due at once: it is not the beginning or end of a longer incident. */
     static Notice single(NoticeId id, Alert alert) {
         return new Notice(id, alert, Audience.of(alert), null, AT_ONCE);
     }

@@ -111,7 +111,7 @@ final class ProblemIncidents {
                 .with(Audience.of(kinds, problem.severity()).without(unreached));
     }
 
-    /** A service that should run and does not is a failure, whatever has led to that. */
+    /** The alert kinds of a problem. A service that should run and does not is a failure, whatever has led to that. */
     private List<AlertKind> kinds(Problem problem) {
         var name = problem.subject();
         var isOutage = switch (problem.kind()) {
@@ -128,7 +128,7 @@ final class ProblemIncidents {
         return List.of(problem.kind() == Problem.Kind.LOST_NODE ? AlertKind.LOST_NODE : AlertKind.WARNING);
     }
 
-    /** Two short switchovers or restarts are no incident. */
+    /** Ends the incident of a problem that has gone. Two short switchovers or restarts do not add up to an incident. */
     private void over(Incident incident) {
         var begun = incident.beginning().alert();
         var id = point.notice("end " + incident.subject().key());

@@ -73,7 +73,7 @@ final class ServiceAlerts {
         return Diagnostic.error(what, cause(operation, state), next);
     }
 
-    /** The problem that its owner cannot stop it. */
+    /** The problem that the operation's service is blocked because its owner cannot stop it, if that is so. */
     private static Optional<Diagnostic> blocked(Operation operation, ClusterState state) {
         return exists(operation, state)
                 ? ReleaseProblems.blocked(state, operation.tags().first()).stream()
@@ -82,7 +82,7 @@ final class ServiceAlerts {
                 : Optional.empty();
     }
 
-    /** A failover that has come to a halt is a failure too. */
+    /** The alert kinds of an operation. A failover that has come to a halt is a failure too. */
     static List<AlertKind> kinds(Operation operation, ClusterState state) {
         var isHalted = isNowhere(operation) || blocked(operation, state).isPresent();
         return isHalted && kind(operation) == AlertKind.FAILOVER
@@ -128,7 +128,7 @@ final class ServiceAlerts {
                 operation.endMillis());
     }
 
-    /** The service runs, after another operation than the one with which its outage began. */
+    /** The alert that ends an outage when the service runs again, after another operation than the one that began the outage. */
     static Alert back(Alert begun, long endMillis) {
         var what = Message.of(MessageId.OUTAGE_ENDED, begun.subject(), Span.text(begun.atMillis(), endMillis));
         return end(
@@ -137,7 +137,7 @@ final class ServiceAlerts {
                 endMillis);
     }
 
-    /** An outage is over because this resource should no longer run. */
+    /** The alert that ends an outage because the resource should no longer run. */
     static Alert stopped(Alert begun, String tag, Optional<Operation> last, LogPoint point) {
         var by = last.filter(operation -> operation.kind() == OperationKind.REMOVE)
                 .map(Operation::by)
@@ -167,7 +167,7 @@ final class ServiceAlerts {
         return operation.kind() == OperationKind.FAILOVER ? AlertKind.FAILOVER : AlertKind.FAILURE;
     }
 
-    /** The first failure; of a lost node, that it is lost. */
+    /** The cause of an operation: its first failure. For a lost node, it says only that the node is lost. */
     private static Message cause(Operation operation, ClusterState state) {
         var first = firstFailure(operation, state);
         return attributed(
@@ -177,7 +177,7 @@ final class ServiceAlerts {
                 operation);
     }
 
-    /** The cause when the service runs again: that a resource has failed is then no longer true. */
+    /** The cause in the past tense, for an alert that is sent when the service runs again. */
     private static Message pastCause(Operation operation, ClusterState state) {
         var first = firstFailure(operation, state);
         var failure = first.firstPart();

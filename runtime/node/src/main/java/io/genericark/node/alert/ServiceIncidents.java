@@ -26,7 +26,7 @@ final class ServiceIncidents {
     private final IncidentTable table;
     private final LogPoint point;
 
-    /** The operations for which an incident speaks. */
+    /** The operations that an incident already reports, and that therefore get no alert of their own. */
     private final Set<OperationId> covered = new TreeSet<>();
 
     ServiceIncidents(IncidentTable table, LogPoint point) {
@@ -69,7 +69,7 @@ final class ServiceIncidents {
         return incident.subject().tags().stream().flatMap(tag -> Stream.ofNullable(byTag.get(tag)));
     }
 
-    /** The incident that an operation would be; empty if nothing of its service should run. */
+    /** Makes the incident for an operation; empty if no resource of its service should run. */
     Optional<Incident> begin(Operation operation, Certainty certainty) {
         var wanted = operation.tags().stream()
                 .map(Tag::value)
@@ -100,7 +100,11 @@ final class ServiceIncidents {
         }
     }
 
-    /** @param last empty if this node has missed it, or the history only counts it */
+    /**
+     * Ends an incident, with an alert if its beginning was reported.
+     *
+     * @param last the operation that has ended it; empty if this node has missed that, or the history only counts it
+     */
     private void end(Incident incident, Optional<Operation> last) {
         table.remove(incident);
         if (!incident.reported()) {
@@ -124,7 +128,7 @@ final class ServiceIncidents {
         table.add(incident.beginning().endedBy(point.notice("end " + incident.id()), alert));
     }
 
-    /** An operation that was over before it needed a beginning. */
+    /** Sends a single alert for an operation that was over before an incident had to be reported. */
     private void tell(Operation operation) {
         var isFailure = ServiceAlerts.isFailure(operation.kind());
         var alert = ServiceAlerts.ended(operation, point.state(), isFailure ? Severity.WARNING : Severity.INFO);
@@ -138,12 +142,15 @@ final class ServiceIncidents {
         }
     }
 
-    /** The history counts what repeats all the time, and lists the count an hour later, under the id of the first one in it. */
+    /** Whether an operation is a summary of repetitions. The history lists those an hour later, under the id of the first one. */
     private boolean isCount(Operation operation) {
         return operation.endMillis() != point.atMillis();
     }
 
-    /** A lost node and a failed drill are problems, and a suspicion without consequences is nothing that people can act on. */
+    /**
+     * Whether an ended operation gets an alert. A lost node and a failed drill are reported as problems instead, and a
+     * suspicion without consequences is nothing that people can act on.
+     */
     private static boolean isNews(Operation operation) {
         var kind = operation.kind();
         return operation.result() == OperationResult.DONE

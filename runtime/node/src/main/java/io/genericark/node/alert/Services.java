@@ -9,7 +9,7 @@ import io.genericark.core.state.Hierarchies;
 final class Services {
     private Services() {}
 
-    /** Alerts name nodes and clusters in the same place, so any text may be asked for. */
+    /** Whether a resource has this name. Any text is accepted, because the subject of an alert may also be a node or a cluster. */
     static boolean exists(ClusterState state, String name) {
         return !name.isBlank() && state.resources().containsKey(new Tag(name));
     }

@@ -77,7 +77,7 @@ sealed interface SharedIncident {
         }
     }
 
-    /** Leaves out anything else, such as what a later version may tell. */
+    /** Parses the incidents in a peer's news, and skips any other word, such as what a later version may send. */
     static List<SharedIncident> parse(List<String> words) {
         return words.stream().flatMap(word -> parse(word).stream()).toList();
     }
@@ -134,7 +134,10 @@ sealed interface SharedIncident {
         return Stream.of(values).map(Object::toString).collect(Collectors.joining(","));
     }
 
-    /** {@code ERROR+FAILOVER+chat:FAILURE}. Of those who were told, it names only the destinations whose filters have changed since. */
+    /**
+     * An audience as text, such as {@code ERROR+FAILOVER+chat:FAILURE}. Of the notified destinations, it names only those
+     * whose filters have changed since.
+     */
     private static String text(Audience audience, List<Destination> destinations) {
         var byFilter = Audience.of(audience.kinds(), audience.severity())
                 .telling(destinations)

@@ -10,7 +10,10 @@ final class Span {
 
     private Span() {}
 
-    /** {@code 2.1 s}, {@code 41 s}, {@code 5 min}, {@code 3 h}; clocks of two nodes may differ, so never less than nothing. */
+    /**
+     * The time between two instants, such as {@code 2.1 s}, {@code 41 s}, {@code 5 min} or {@code 3 h}. It is never
+     * negative, although the clocks of two nodes may differ.
+     */
     static Message text(long fromMillis, long toMillis) {
         var millis = Math.max(0, toMillis - fromMillis);
         if (millis < 10 * SECOND) {

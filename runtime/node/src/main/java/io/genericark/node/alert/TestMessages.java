@@ -47,7 +47,10 @@ final class TestMessages {
         }
     }
 
-    /** A time in the future counts by its distance, so a clock that was set back does not end the tests. */
+    /**
+     * Whether a test message to the destination is due. A time in the future counts by its distance, so a clock that was
+     * set back does not end the tests.
+     */
     private boolean isDue(Destination destination, long wallMillis) throws IOException {
         var tests = Stream.concat(outbox.list(Box.SENT).stream(), outbox.list(Box.FAILED).stream())
                 .filter(entry -> entry.origin() == Origin.TEST && isFor(destination, entry))

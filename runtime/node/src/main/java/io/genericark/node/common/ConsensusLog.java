@@ -119,7 +119,7 @@ public final class ConsensusLog implements Ports.Log, AutoCloseable {
                         Message.of("see the log of this node"));
     }
 
-    /** Proposals of this node that the log rejects. */
+    /** A problem for each proposal of this node that is too long for the log. */
     public List<Diagnostic> problems() {
         return List.copyOf(tooLong.values());
     }

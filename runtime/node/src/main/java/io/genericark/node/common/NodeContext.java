@@ -94,7 +94,7 @@ public final class NodeContext implements AutoCloseable {
         open(new PeriodicTask(name, task, interval));
     }
 
-    /** Repeatable. */
+    /** Closes all parts, the last opened first. Idempotent. */
     @Override
     public synchronized void close() {
         while (!opened.isEmpty()) {

@@ -102,7 +102,10 @@ public final class ReplicatedState implements ReplicatedMachine {
         return Codec.encodeOutcome(applied);
     }
 
-    /** An exception would end every replica, and again after each restart: it becomes a refusal, the same on all of them. */
+    /**
+     * Applies a command, and turns an exception into a refusal, the same on all replicas. Otherwise it would end every
+     * replica, and again after each restart.
+     */
     private CommandResult apply(ClusterState before, long index, Submission submission) {
         try {
             return machine.apply(before, index, submission);

@@ -58,7 +58,10 @@ public final class TimingInForce {
                 .orElse("");
     }
 
-    /** A call started under a lease must end before other nodes act, whatever the configuration says. */
+    /**
+     * The time limit for one external call of a kit. Whatever the configuration says, a call started under a lease must end
+     * before other nodes act.
+     */
     public static long longestCallMillis(NodeSettings settings, Timing timing) {
         return Math.min(settings.longestCall().toMillis(), TimingBudget.longestCallMillis(timing));
     }

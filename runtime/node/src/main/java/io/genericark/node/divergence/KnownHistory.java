@@ -85,7 +85,10 @@ public final class KnownHistory {
         return current().lineage();
     }
 
-    /** A state was applied, perhaps again after a restart. Consensus can replace a log before any hello has shown a difference. */
+    /**
+     * Records the lineage of an applied state, perhaps again after a restart, and reports a divergence: consensus can
+     * replace a log before any hello has shown a difference.
+     */
     public synchronized void applied(Lineage next) {
         var now = current();
         var isOther = now.lineage().relationTo(next).isDiverged();

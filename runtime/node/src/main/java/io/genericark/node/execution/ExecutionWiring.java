@@ -44,7 +44,7 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
         return new ExecutionWiring(executor, reporter);
     }
 
-    /** A witness runs no kits, so it reports what nodes of every version can read. */
+    /** The operating system that this node reports. A witness runs no kits, so it reports Linux, which nodes of every version can read. */
     private static OperatingSystem system(NodeSettings settings) {
         return Platform.isWindows() && settings.members().get(settings.self()) != NodeRole.WITNESS
                 ? OperatingSystem.WINDOWS
@@ -83,7 +83,7 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
                 meter::guardWasLate);
     }
 
-    /** The timing in the log applies to the guard and the kits, too; the kits of its resources are warmed up. */
+    /** Passes the timing in the log on to the guard and the kits, and warms up the kits of the state's resources. */
     private static void follow(NodeSettings settings, NodeExecutor executor, ClusterState before, ClusterState state) {
         var timing = TimingInForce.allowed(settings, state);
         executor.timing(timing, TimingInForce.longestCallMillis(settings, timing));

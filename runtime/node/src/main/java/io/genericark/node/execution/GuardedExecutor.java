@@ -409,7 +409,7 @@ final class GuardedExecutor implements NodeExecutor {
             guardState = "running, scheduling " + scheduling;
         }
 
-        /** The node checks its clocks at every event. */
+        /** Wakes the node loop, which checks its clocks at every event. */
         @Override
         public void onClockJumped() {
             events.accept(new NodeEvent.TimerFired());

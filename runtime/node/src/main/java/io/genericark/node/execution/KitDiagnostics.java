@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Turns what a kit has found into diagnostics for the cluster. Pure. */
 public final class KitDiagnostics {
-    /** Limits the texts, because the cluster's state keeps them. */
+    /** The longest text of a finding, because the cluster's state keeps these texts. */
     private static final int LONGEST_TEXT = 400;
 
     private KitDiagnostics() {}

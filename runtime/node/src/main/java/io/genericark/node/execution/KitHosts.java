@@ -422,7 +422,10 @@ public final class KitHosts implements FencingAttempts.Host {
         dispatch();
     }
 
-    /** A check waits for its kit only for a while. When it goes ahead, the kit-host loads that kit before the others. */
+    /**
+     * Whether a check still waits for its kit, which it does only for a while. When it goes ahead, the kit-host loads that
+     * kit before the others.
+     */
     private boolean isHeldBack(PendingRequests.Waiting waiting, long now) {
         var order = waiting.order();
         var goesAhead = waiting.millis(now) >= Math.min(RequestSender.FREE_WAIT_MILLIS, order.timeoutMillis() / 2);
@@ -431,7 +434,7 @@ public final class KitHosts implements FencingAttempts.Host {
                         || (standby != null && standby.holdsBackChecks(pending, now)));
     }
 
-    /** A shipped kit is loaded when a resource begins to use it. */
+    /** Whether the kit-host is ready and is not still to load this kit. A shipped kit is loaded when a resource begins to use it. */
     private boolean isLoaded(String kit) {
         var name = KitCompatibility.baseName(kit);
         return state instanceof Ready ready

@@ -76,7 +76,10 @@ final class PreviousMarker {
         }
     }
 
-    /** Release steps count as held resources, because they may name files in the previous directory. */
+    /**
+     * Refuses to start while resources from the previous state directory may still be held. Release steps count as such,
+     * because they may name files there.
+     */
     private static void requireReleased(NodeSettings settings, String marker, Path stateDir) throws IOException {
         if (!MarkedProcesses.find(new ProcessMarker(Release.GUARD, marker)).isEmpty()
                 || hasSteps(ReleaseDirectory.in(stateDir))

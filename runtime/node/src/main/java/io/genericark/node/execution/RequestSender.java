@@ -37,7 +37,7 @@ final class RequestSender {
     // The log names the class that operators know.
     private static final Logger LOG = LoggerFactory.getLogger(KitHosts.class);
 
-    /** A longer wait counts towards an action's timeout: the core replaces a kit-host that answers 5 s late. */
+    /** How long an action may wait before the wait counts towards its timeout: the core replaces a kit-host that answers 5 s late. */
     static final long FREE_WAIT_MILLIS = 4_000;
 
     private final PendingRequests pending;

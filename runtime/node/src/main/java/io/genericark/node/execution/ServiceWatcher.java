@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class ServiceWatcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceWatcher.class);
 
-    /** Each watched process costs a file descriptor. */
+    /** The most processes that are watched for one resource: each costs a file descriptor. */
     private static final int MOST_PROCESSES = 16;
 
     private final Function<Tag, List<Long>> mainProcesses;

@@ -55,7 +55,7 @@ public final class ScriptsDirectory {
                 .toList();
     }
 
-    /** Creates it, so that the first kit can be copied there. A node works without it. */
+    /** Creates the directory, so that the first kit can be copied there. A failure is only logged, because a node works without it. */
     void create() {
         try {
             Files.createDirectories(root);
@@ -102,7 +102,7 @@ public final class ScriptsDirectory {
                 .isPresent();
     }
 
-    /** A pushed copy would override the shipped kit on the other nodes only, and outlast their upgrades. */
+    /** The refusal to push a shipped kit: the copy would override it on the other nodes only, and outlast their upgrades. */
     public String whyShippedIsNotPushed(String kit, Path source) throws IOException {
         var shipped = source.resolveSibling("");
         var entries = Stream.concat(Stream.of(source), PythonImports.of(source).stream())
@@ -344,7 +344,7 @@ public final class ScriptsDirectory {
         }
     }
 
-    /** The scripts directory itself may be a link; nothing inside it may, or a kit would be written elsewhere. */
+    /** Refuses a link inside the scripts directory, which would write a kit elsewhere. The directory itself may be a link. */
     private void requireNoLink(Path path) throws IOException {
         for (var at = path; !at.equals(root); at = Objects.requireNonNull(at.getParent())) {
             if (Files.isSymbolicLink(at)) {

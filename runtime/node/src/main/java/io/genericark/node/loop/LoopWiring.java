@@ -99,7 +99,7 @@ public final class LoopWiring {
             end.accept(new NodeExit(NodeExit.Kind.HALTED, why));
         }
 
-        /** Called again and again, until this node ends. */
+        /** Ends the node if it may end now. The loop calls this repeatedly once everything has stopped. */
         @Override
         public void stopped() {
             if (membership.removal().mayEnd(node.clocks().bootNanos())) {

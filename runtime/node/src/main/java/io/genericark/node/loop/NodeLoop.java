@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * longer be trusted. The guard releases everything in any case.
  */
 public final class NodeLoop {
-    /** A loop that wakes later than this logs a warning: it explains what follows. */
+    /** A loop that wakes this much too late logs a warning, which explains any failures that follow. */
     private static final long STANDSTILL_MILLIS = 1_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -109,7 +109,10 @@ public final class NodeLoop {
         }
     }
 
-    /** A pause may begin during a step as well as during the wait, so it is measured from one wake to the next. */
+    /**
+     * Waits for the next event, and notes a standstill. That is measured from one wake to the next, because a pause may
+     * begin during a step as well as during the wait.
+     */
     private NodeEvent nextEvent() throws InterruptedException {
         var now = clocks.bootNanos();
         var wait = Math.max(wakeAtNanos, now) - now;

@@ -86,7 +86,10 @@ final class Bootstrap {
                         founders));
     }
 
-    /** A founder that has heard all other founders derives the same formation as they do. */
+    /**
+     * How to enter the log to which a peer invites this node. A founder that has heard all other founders derives the same
+     * formation as they do.
+     */
     private static Entrance invited(
             Hello welcome, String cluster, NodeId self, UUID nonce, SortedMap<NodeId, Hello> heard) {
         if (welcome.welcome() != Welcome.AS_FOUNDER) {

@@ -57,7 +57,7 @@ public final class ClusterBootstrap implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
     private static final long EVERY_MILLIS = 200;
     private static final long WHEN_FORMED_MILLIS = 1_000;
-    /** Running peers answer within milliseconds; missing ones must not delay a restart. */
+    /** How long a start waits to hear its peers. Running ones answer within milliseconds; missing ones must not delay a restart. */
     private static final long PEERS_KNOWN_WITHIN_MILLIS = 500;
 
     private final NodeSettings settings;
@@ -133,7 +133,7 @@ public final class ClusterBootstrap implements AutoCloseable {
                         Thread::startVirtualThread));
     }
 
-    /** A node that has a store derives other formations than one that has none, so that they never share a log. */
+    /** The cluster's name for deriving a formation. It differs with a store, so that nodes with and without one never share a log. */
     private String founded() {
         return settings.cluster() + (founding.isPresent() ? " with a store" : "");
     }
@@ -259,7 +259,10 @@ public final class ClusterBootstrap implements AutoCloseable {
         }
     }
 
-    /** An operator has recovered the cluster without this node. With other old nodes or the old store, its log could be a second cluster. */
+    /**
+     * Discards this node's log if a hello shows that the cluster was recovered without it. With other old nodes or the old
+     * store, that log could be a second cluster.
+     */
     private void checkRecovery(Hello hello) throws IOException {
         var formation = own.formation();
         if (formation != null && formation.isSucceededBy(hello.formation())) {
@@ -283,7 +286,7 @@ public final class ClusterBootstrap implements AutoCloseable {
         }
     }
 
-    /** The next step of a change of nodes begins at once: until it is done, a stopped node may count against quorum. */
+    /** Begins the next step of a node change at once: until it is done, a stopped node may count against quorum. */
     void follow(ClusterState state) {
         var change = state.reconfiguration().nodes();
         var step = change == null ? null : change.next(state);
@@ -448,7 +451,7 @@ public final class ClusterBootstrap implements AutoCloseable {
         return inTurn(() -> heardFromAll().values());
     }
 
-    /** The hellos of peers. A member hears others, too, and only answers them. */
+    /** The hellos that count: once this node is a member, only those of members. It hears others too, but only answers them. */
     private SortedMap<NodeId, Hello> heard() {
         var heard = heardFromAll();
         if (surroundings.replicatedState().state().nodes().containsKey(settings.self())) {

@@ -121,7 +121,10 @@ public final class ClusterRecovery {
         return held;
     }
 
-    /** A node that runs with a log may have a newer one, or be part of a majority that this node does not reach. */
+    /**
+     * Why a recovery is refused, if it is. Another node that runs with a log may have a newer one, or be part of a majority
+     * that this node does not reach.
+     */
     static Optional<String> refusal(boolean hasLeader, Collection<Hello> peers) {
         if (hasLeader) {
             return Optional.of("the cluster has quorum, so there is nothing to recover. Next: ark status");

@@ -26,7 +26,7 @@ final class FirstCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private static final Duration FOUNDERS_FIRST = Duration.ofSeconds(15);
-    /** Later, a cluster without a store has none because an operator has removed it. */
+    /** The voters' version of a newly formed cluster. At a later one, a cluster has no store because an operator has removed it. */
     private static final long FORMED = 1;
 
     private final NodeSettings settings;

@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
  * <p>For one thread, which does not wait for the object.
  */
 final class FoundingStore {
-    /** Writes of an object that was created and not yet checked. */
+    /** The write count of an object that was created and not yet checked. */
     private static final long CREATED = 1;
 
     private static final long CHECKED = 2;
     private static final long EVERY_NANOS = Duration.ofMillis(500).toNanos();
-    /** A directory that is mounted later hides the object that was made in its place. */
+    /** How often a ready object is checked again, because a directory that is mounted later would hide it. */
     private static final long WHEN_MADE_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** Each attempt of the maker writes. */
+    /** The pause after a failed attempt to create the object. It is long, because each such attempt writes. */
     private static final long AFTER_FAILED_MAKING_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final NodeId self;

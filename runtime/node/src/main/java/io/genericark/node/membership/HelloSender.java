@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells every peer what this node's state directory holds, and whether the peer may join the log. For one thread. */
 final class HelloSender {
-    /** What fits into a hello, whoever has built this version. */
+    /** This program's version, truncated so that it fits into a hello whatever a build has put into it. */
     private static final String VERSION = Version.TEXT.substring(0, Math.min(Version.TEXT.length(), 40));
 
     private final NodeSettings settings;
@@ -56,7 +56,11 @@ final class HelloSender {
         isReleased = released;
     }
 
-    /** @param heard also nodes that are not members: they are told so */
+    /**
+     * Sends a hello to each member and each node that was heard.
+     *
+     * @param heard may include nodes that are not members, which are told so
+     */
     void greet(LogOwnership own, Map<NodeId, Hello> heard) {
         number++;
         var receivers = new TreeSet<>(heard.keySet());
@@ -87,7 +91,10 @@ final class HelloSender {
                 build(last));
     }
 
-    /** The version in words only for a peer that reports its own. {@link Hello#missesReceiver} relies on that. */
+    /**
+     * This node's build for a hello. It includes the version text only for a peer that reports its own;
+     * {@link Hello#missesReceiver} relies on that.
+     */
     private static Build build(@Nullable Hello peer) {
         var isRead = peer != null && peer.build().formatLevel() > 0;
         return new Build(FormatLevels.NEWEST, isRead ? VERSION : "");
@@ -131,7 +138,10 @@ final class HelloSender {
         return node == null ? 0 : node.incarnation();
     }
 
-    /** A node that is being added says that it follows the leader only when it could join at once. Then it is made a voter. */
+    /**
+     * The standing to put into hellos. A node that is being added says that it follows the leader only when it could join
+     * at once, because then it is made a voter.
+     */
     private Standing announced(LogOwnership own) {
         var standing = standing(own);
         var state = replicatedState.state();

@@ -141,7 +141,10 @@ public final class MembershipWiring {
         node.every(TimingAnswers.INTERVAL, "timing", new TimingAnswers(settings, node::state, log::propose)::tick);
     }
 
-    /** The summary goes first: a node that starts opens its log as soon as it has heard the hellos. */
+    /**
+     * Sends a hello, after the history summary: a starting node opens its log as soon as it has heard the hellos. At an
+     * unconfirmed address, this node only says that it has moved.
+     */
     private void greet(HeartbeatPaths paths, String to, Datagram.Hello hello) {
         if (address.isConfirmed()) {
             divergence.summaryBefore(hello).ifPresent(summary -> paths.send(to, summary));
@@ -234,7 +237,7 @@ public final class MembershipWiring {
                 new StoreMaker(node.settings(), node::state, store::unusable, store::tryWrite));
     }
 
-    /** An operator removes this node: its resources move to other nodes first, as at every stop. */
+    /** Requests a stop when an operator removes this node. Its resources move to other nodes first, as at every stop. */
     private void stopWhenRemoved(ClusterState state) {
         if (removal.begins(state, incarnations.newest())) {
             LOG.warn("an operator removes {} from the cluster: it hands over its resources and stops", node.self());
@@ -264,7 +267,7 @@ public final class MembershipWiring {
     private final class FromConsensus implements ConsensusListener {
         private final AtomicReference<@Nullable PeerId> logged = new AtomicReference<>();
 
-        /** A follower whose leader is late finds the same one again and again. */
+        /** Logs the leader if it is another one. A follower whose leader is late finds the same one again and again. */
         @Override
         public void leaderChanged(PeerId leader) {
             if (!leader.equals(logged.getAndSet(leader))) {

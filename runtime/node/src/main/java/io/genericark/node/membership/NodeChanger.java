@@ -59,13 +59,13 @@ final class NodeChanger {
         };
     }
 
-    /** A store is the third vote of two nodes: it makes room for a third one. */
+    /** The next command for adding a node. A store is removed first, because it is the third vote of only two nodes. */
     private static Command add(ClusterState state, NodeId adding, NodeChange change) {
         var store = state.store();
         return store == null ? new Command.AddVoter(adding, change.role()) : new Command.RemoveStore(store.id());
     }
 
-    /** What a node could not release is started on no other node, as long as the cluster knows of it. */
+    /** Whether a node has no leftovers that may still run. Those are started on no other node only as long as the cluster knows of them. */
     private static boolean mayForget(ClusterState state, NodeId id) {
         var node = state.nodes().get(id);
         return node != null && node.leftovers().keySet().stream().noneMatch(node::mayRun);

@@ -59,9 +59,9 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeStore implements Ports.Store, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStore.class);
-    /** Four attempts within a lease of the profile {@code store}. */
+    /** The time limit of a request to the store, which allows four attempts within a lease of the profile {@code store}. */
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(2_800);
-    /** The name here of the store that the cluster was formed with. */
+    /** The session key of the store that the cluster was formed with. */
     private static final String FIRST = "first";
     /** The version of the voters before the first change. */
     private static final long FORMED = 1;
@@ -154,7 +154,7 @@ final class NodeStore implements Ports.Store, AutoCloseable {
         }
     }
 
-    /** The configuration may name another way to the same place. */
+    /** Parses a store's address, but prefers the configured one if that is another way to the same location. */
     private StoreAddress preferred(String address) throws StoreAddressException {
         var parsed = parse(address);
         return settings.store()

@@ -13,7 +13,10 @@ import java.util.TreeMap;
  * cannot share a log with this node. Thread-safe.
  */
 public final class OlderPeers {
-    /** A node greets every second; while it opens its log on a busy machine, it may be silent for some time. */
+    /**
+     * The longest silence between two hellos. A node sends one every second, but may be silent while it opens its log on a
+     * busy machine.
+     */
     private static final long GREETS_WITHIN_NANOS = 30_000_000_000L;
 
     private static final long PRESENT_NANOS = 3_000_000_000L;

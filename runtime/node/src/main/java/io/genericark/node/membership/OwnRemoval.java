@@ -44,7 +44,7 @@ public final class OwnRemoval {
         return begins;
     }
 
-    /** A member greets this node. */
+    /** Records whether a member's hello says that this node is no longer in the cluster. */
     public void hear(Hello hello) {
         if (hello.welcome() == Welcome.NOT_A_NODE) {
             refusing.add(hello.from());
@@ -76,7 +76,10 @@ public final class OwnRemoval {
                 : "";
     }
 
-    /** A node without a log has not been added yet. */
+    /**
+     * Whether a member says that this node is not in the cluster. That does not count without a log: such a node has not
+     * been added yet.
+     */
     private boolean isRefused() {
         return !refusing.isEmpty() && log.consensus().isPresent();
     }

@@ -24,7 +24,7 @@ record PassingStates(NodeView view, Optional<String> firstStore, boolean isForma
     enum Scope {
         NODE,
         CLUSTER,
-        /** The cluster, but each node may have a reason of its own. */
+        /** The state concerns the cluster, but each node may have a reason of its own. */
         AWAITED_STORE
     }
 
@@ -35,7 +35,7 @@ record PassingStates(NodeView view, Optional<String> firstStore, boolean isForma
         return view.cluster();
     }
 
-    /** A store that has not been tried is not ok. Each node sees that by itself, and at once. */
+    /** A warning while the store has not been tried, which does not count as ok. Each node reports that by itself, and at once. */
     List<Diagnostic> untriedStore() {
         var silent = silentStore();
         if (silent.isPresent()) {
@@ -63,7 +63,7 @@ record PassingStates(NodeView view, Optional<String> firstStore, boolean isForma
                 .toList();
     }
 
-    /** One node reports what concerns the cluster. */
+    /** Whether this is the one node that reports what concerns the whole cluster: the first joined one. */
     boolean speaksForCluster() {
         return joined().findFirst().equals(Optional.of(view.self()));
     }
@@ -120,7 +120,7 @@ record PassingStates(NodeView view, Optional<String> firstStore, boolean isForma
                 Message.literal("ark cluster quorum")));
     }
 
-    /** A change of the timing is confirmed in the same way. */
+    /** A warning while no majority has confirmed the last change of the voters, or of the timing. */
     private Optional<Diagnostic> unconfirmedVoters() {
         var confirmed = cluster().votersConfirmed();
         var store = cluster().store();
@@ -134,7 +134,7 @@ record PassingStates(NodeView view, Optional<String> firstStore, boolean isForma
                 Message.literal("ark node list")));
     }
 
-    /** The other steps wait for an operator or for services, and their problems say so. */
+    /** A warning about the current step of a node change. Steps that wait for an operator or for services have problems of their own. */
     private Optional<Diagnostic> nodeChange() {
         var change = cluster().reconfiguration().nodes();
         if (change == null) {

@@ -27,7 +27,10 @@ final class PeerHellos {
         return last == null || now - last.atNanos > VALID_NANOS || !sameState(hello, last.hello);
     }
 
-    /** A later incarnation that does not hear this node may be a clone, and gives way to one that does. */
+    /**
+     * Whether a hello is superseded by another. A later incarnation that does not hear this node may be a clone, and gives
+     * way to one that does.
+     */
     static boolean isOlder(Hello hello, Hello than) {
         if (hello.incarnation() != than.incarnation() && than.missesReceiver() && !hello.missesReceiver()) {
             return false;

@@ -33,7 +33,7 @@ final class StoreChanger {
         return Optional.of(chosen != null && chosen.isFound(state) ? Set.of(voter(chosen.id())) : Set.of());
     }
 
-    /** The store that the cluster was formed with has the name of the log. */
+    /** A store's name as a voter. The store that the cluster was formed with is named after the log. */
     private static PeerId voter(ClusterStore store, UUID formation) {
         return store.address() == null ? PassiveVoter.named(formation) : voter(store.id());
     }

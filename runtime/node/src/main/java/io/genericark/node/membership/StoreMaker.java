@@ -62,7 +62,10 @@ final class StoreMaker {
         return command;
     }
 
-    /** When the other node fails, the owner of a service must get the vote of the store before its lease ends. */
+    /**
+     * Refuses a lease that is too short for a store: when the other node fails, the owner of a service must get the store's
+     * vote before its lease ends.
+     */
     private static void requireLongLease(ClusterState now) {
         var lease = now.timing().leaseMillis();
         if (now.store() == null && lease < Timing.STORE.leaseMillis()) {
@@ -108,7 +111,7 @@ final class StoreMaker {
         return name;
     }
 
-    /** A new object in the same place would not repair the access to it. */
+    /** Why the store is not renewed in the same place, and what to do instead: a new object there would not repair the access to it. */
     private String whyKept(ClusterState now) {
         var move = "to move it, name another place: ark cluster store renew ADDRESS";
         return tryWrite.apply(now)

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class VoterRepair {
     private static final Logger LOG = LoggerFactory.getLogger(VoterRepair.class);
 
-    /** Every version rejects it, so its entry changes nothing. */
+    /** A command that only adds a log entry: every version rejects it, so it changes nothing. */
     static final Command EMPTY_BATCH = new Command.Batch(List.of());
 
     private final AtomicBoolean changing = new AtomicBoolean();

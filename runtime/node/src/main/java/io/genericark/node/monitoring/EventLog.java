@@ -30,7 +30,7 @@ import org.slf4j.event.Level;
 public final class EventLog {
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
 
-    /** An older event is logged with its own time: this node is catching up. */
+    /** An event older than this is logged with its own time, because this node is catching up. */
     private static final long LATE_MILLIS = 60_000;
 
     private final Path file;
@@ -39,7 +39,7 @@ public final class EventLog {
     private final Output output;
     private volatile @Nullable Mark mark;
 
-    /** Takes the lines. */
+    /** Where the event lines are written. */
     interface Output {
         void write(Level level, String text);
     }
@@ -84,7 +84,7 @@ public final class EventLog {
         node.replicatedState().onCommand(log::applied);
     }
 
-    /** The state before the command has the events that this node has missed, if it came from a snapshot. */
+    /** Logs the events not yet logged. After a snapshot, the state before the command has those that this node has missed. */
     void applied(AppliedCommand applied) {
         var before = mark;
         var now = wallMillis.getAsLong();

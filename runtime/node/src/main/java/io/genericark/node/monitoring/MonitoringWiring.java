@@ -57,7 +57,7 @@ public record MonitoringWiring(
         node.problems().ask(metrics::problems);
     }
 
-    /** A reboot waits for its alert. Without a lease, this node's state may be outdated. */
+    /** Opens alerts and reboots together, because a reboot waits for its alert. Without a lease, this node's state may be outdated. */
     private void openAlertsAndReboots() {
         var settings = node.settings();
         var reboots = new RebootEscalation(
@@ -75,7 +75,7 @@ public record MonitoringWiring(
         });
     }
 
-    /** How this node is now. */
+    /** This node's current report on itself. */
     public NodeReport report() {
         var now = view.get();
         return new NodeReports(

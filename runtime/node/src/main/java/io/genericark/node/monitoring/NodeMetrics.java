@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class NodeMetrics implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMetrics.class);
 
-    /** Prometheus usually asks node_exporter this often. */
+    /** How often the metrics are renewed: Prometheus usually scrapes node_exporter this often. */
     private static final long EVERY_SECONDS = 15;
 
     private final String cluster;
@@ -80,7 +80,7 @@ final class NodeMetrics implements AutoCloseable {
                 .metrics();
     }
 
-    /** A command of the log was applied on this node. */
+    /** Counts the operations of a command that was applied on this node, if metrics are enabled. */
     void applied(AppliedCommand applied) {
         if (!outlets.isEmpty()) {
             operations.applied(applied);

@@ -74,7 +74,7 @@ final class NodeReports {
                 .build();
     }
 
-    /** Every message about a lack of quorum shows it. */
+    /** Why the node is not active, with the store's problem if that costs it quorum. Every message about a lack of quorum shows this. */
     private String activityReason(StoreStatus store) {
         var reason = view.activityReason();
         return store.problem()

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class RebootEscalation {
     static final Duration INTERVAL = Duration.ofSeconds(2);
 
-    /** A receiver that is down must not keep the service down. */
+    /** How long a reboot waits for its alert to be delivered. A receiver that is down must not keep the service down. */
     static final Duration ALERT_WAIT = Duration.ofMinutes(1);
 
     static final Duration STABLE = Duration.ofMinutes(10);
@@ -127,7 +127,10 @@ final class RebootEscalation {
         };
     }
 
-    /** One reboot counts for all that is failing. It is recorded first: a machine that cannot remember it would reboot for ever. */
+    /**
+     * Reboots the machine, once for all that is failing. That is recorded first: a machine that cannot remember it would
+     * reboot for ever.
+     */
     private Stage reboot(Stage.Announced announced, SortedSet<Tag> spent, Set<Tag> failing)
             throws InterruptedException {
         var all = new TreeSet<>(spent);

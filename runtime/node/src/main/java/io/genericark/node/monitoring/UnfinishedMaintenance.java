@@ -22,14 +22,14 @@ final class UnfinishedMaintenance {
     /** The directory of the notes that a package upgrade leaves; {@code packages/systemd/functions} names the same one. */
     static final Path NOTES = Path.of("/var/lib/ark/upgrade");
 
-    /** Longer than a script waits after a restart. */
+    /** How long the maintenance may last before it is reported: longer than an upgrade script waits after a restart. */
     static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final NodeId self;
     private final Path notes;
     private @Nullable Long sinceNanos;
 
-    /** The operator has ended that maintenance, so a note that is left says nothing about the next one. */
+    /** Whether the operator has ended the maintenance, so that a remaining note says nothing about the next one. */
     private boolean wasEnded;
 
     UnfinishedMaintenance(NodeId self, Path notes) {
@@ -57,7 +57,7 @@ final class UnfinishedMaintenance {
                         Message.of("ark node maintenance {} off", self)));
     }
 
-    /** A node that may not read the notes is a witness, which has nothing to check. */
+    /** Whether an upgrade has left a note for this node. One that may not read the notes is a witness, which has nothing to check. */
     private boolean hasNote() {
         if (!Files.isReadable(notes)) {
             return false;

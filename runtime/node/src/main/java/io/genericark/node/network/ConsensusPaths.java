@@ -31,7 +31,7 @@ final class ConsensusPaths {
      */
     private static final long AGAIN_AFTER_NANOS = Duration.ofMinutes(2).toNanos();
 
-    /** A peer that has just started may not listen yet. */
+    /** How many failed probes make a problem. One is not enough: a peer that has just started may not listen yet. */
     private static final int FAILURES_REPORTED = 2;
 
     /** Where the consensus of a peer is reached on one path. */

@@ -19,7 +19,7 @@ final class ConsensusProbe {
 
     private ConsensusProbe() {}
 
-    /** Why it does not answer; empty when it does. */
+    /** Tries a TLS handshake with a peer's consensus port, and returns why it failed; empty on success. */
     static Optional<String> failure(InetSocketAddress address, ClusterKeys keys) {
         try (var socket = (SSLSocket) context(keys).getSocketFactory().createSocket()) {
             var parameters = socket.getSSLParameters();

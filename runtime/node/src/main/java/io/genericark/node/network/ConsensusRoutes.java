@@ -50,8 +50,8 @@ final class ConsensusRoutes {
     }
 
     /**
-     * The configured address first, then the same port at the address of each other path. A configured address that is on no path, such as a
-     * name, counts as that of the first one.
+     * A node's consensus addresses by path: the configured one first, then the same port on each other path. A configured
+     * address that is on no path, such as a name, counts as that of the first.
      */
     static Map<Integer, InetSocketAddress> addresses(NodeAddress address) {
         var configured = MemberAddresses.consensus(address);

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FallbackAddresses {
     private static final Logger LOG = LoggerFactory.getLogger(FallbackAddresses.class);
-    /** Three hellos. */
+    /** An address counts as silent after this time, which is that of three hellos. */
     private static final long SILENT_NANOS = 3_000_000_000L;
 
     /**
@@ -102,14 +102,17 @@ final class FallbackAddresses {
         private final Candidate configured;
         private Candidate used;
 
-        /** The stored address gets time to answer first. */
+        /** Starts with the stored address, which gets time to answer before the configured one is used. */
         Candidates(NodeAddress storedAddress, NodeAddress configuredAddress, long now) {
             stored = new Candidate(storedAddress, now + SILENT_NANOS);
             configured = new Candidate(configuredAddress, now);
             used = stored;
         }
 
-        /** A sender at neither address is behind address translation, and counts for the address in use. */
+        /**
+         * Records that the peer was heard. A sender at neither address is behind address translation, and counts for the
+         * address in use.
+         */
         void heard(InetSocketAddress sender, long now) {
             var from = stored.ends.contains(sender) ? stored : configured.ends.contains(sender) ? configured : used;
             from.silentFrom = now + SILENT_NANOS;

@@ -108,7 +108,7 @@ final class HeartbeatProblems {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Whether it cannot join although healthy peers would have answered by now. */
+    /** Whether this node still cannot join, although healthy peers would have answered by now. */
     private static boolean waitsInVain(NodeView view, long now) {
         var timing = view.cluster().timing();
         var hasAskedFor = view.lease().lastRound() * timing.heartbeatNanos();

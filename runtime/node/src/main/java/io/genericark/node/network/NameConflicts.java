@@ -23,12 +23,18 @@ import java.util.function.BooleanSupplier;
  * translation only the second works. An empty node always needs that proof, any other while the peer is heard from elsewhere.
  */
 final class NameConflicts {
-    /** A peer behind address translation is admitted sooner, after one exchange of hellos. */
+    /**
+     * How long a conflict lasts before it is reported. A peer behind address translation is admitted sooner, after one
+     * exchange of hellos.
+     */
     private static final long REPORTED_AFTER_NANOS = 3_000_000_000L;
 
     private static final long FORGOTTEN_AFTER_NANOS = 5_000_000_000L;
 
-    /** Shorter than it takes to be reported, so that a peer that restarts behind another translated address is not. */
+    /**
+     * How long a proof of the sender lasts. It is shorter than the time until a conflict is reported, so that a peer that
+     * restarts behind another translated address is not.
+     */
     private static final long PROOF_LASTS_NANOS = 2_000_000_000L;
 
     /** @param nonce of an empty state directory; {@link Hello#NONE} for one that has a log */

@@ -140,7 +140,7 @@ public final class NetworkWiring {
                         view.get(), paths.statistics(), node.clocks().bootNanos()));
     }
 
-    /** Heartbeats and consensus use the addresses in the state, as soon as this node knows it. */
+    /** Points heartbeats and consensus to the addresses in the cluster's state, as soon as this node knows it. */
     private void reach(ClusterState state) {
         var consensus = node.log().consensus();
         if (state.isFormed() && (consensus.isEmpty() || !state.reconfiguration().equals(reached))) {

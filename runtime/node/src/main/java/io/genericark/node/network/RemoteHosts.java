@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 final class RemoteHosts {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(4);
-    /** A single lost packet says nothing. */
+    /** How many failed probes make a problem; a single lost packet says nothing. */
     private static final int REPORT_AFTER = 3;
     /**
      * The number of failed probes before the node acts. By then every node with the same problem has reported it, and all

@@ -101,7 +101,7 @@ record ClusterChanges(
         }
     }
 
-    /** A witness runs no kits. */
+    /** The nodes that run kits: all but the witnesses. */
     private static List<ClusterNode> kitNodes(ClusterState state) {
         return state.nodes().values().stream()
                 .filter(node -> node.role() != NodeRole.WITNESS)
@@ -170,7 +170,7 @@ record ClusterChanges(
         return trials;
     }
 
-    /** What nodes had installed by themselves; if that differs, what this node had. */
+    /** The jar that nodes had installed by themselves before this change; if they differ, this node's is preferred. */
     private PluginJar installedBefore(SortedMap<NodeId, PluginProgress> trials, PluginJar next) {
         return trials.entrySet().stream()
                 .sorted(Comparator.comparing(trial -> !trial.getKey().equals(cluster.self())))

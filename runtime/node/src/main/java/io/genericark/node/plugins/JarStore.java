@@ -28,7 +28,7 @@ import java.util.Optional;
 final class JarStore {
     static final int PART_BYTES = 64 * 1024;
 
-    /** Jars that nothing names stay for a while, because a change may be about to be committed. */
+    /** How many unreferenced jars are kept for a while, because a change that names one may be about to be committed. */
     private static final int SPARE_JARS = 8;
 
     private static final Duration SPARE_TIME = Duration.ofHours(1);
@@ -51,7 +51,7 @@ final class JarStore {
         return directory.resolve(jar.digest()).resolve(jar.file());
     }
 
-    /** Whether it is here and undamaged. It then counts as new. */
+    /** Whether the jar is here and undamaged. If so, it is touched, and so counts as recently added. */
     boolean has(PluginJar jar) throws IOException {
         var path = path(jar);
         if (!Files.isRegularFile(path) || !digest(path).equals(jar.digest())) {
@@ -139,7 +139,7 @@ final class JarStore {
         }
     }
 
-    /** Follows no link. */
+    /** Deletes a directory with its content, without following links. */
     static void deleteTree(Path root) throws IOException {
         if (Files.exists(root)) {
             try (var files = Files.walk(root)) {

@@ -45,7 +45,10 @@ record KitUse(String user, Kind kind, String kit, List<Map<String, String>> para
         return uses;
     }
 
-    /** A resource that runs is checked and removed with the parameters that it was restored with. */
+    /**
+     * A resource's use of its kit. That includes the parameters that it was restored with, because a running resource is
+     * checked and removed with those.
+     */
     private static KitUse of(ClusterState state, Resource resource, Predicate<NodeId> on) {
         var tag = resource.tag();
         List<Map<String, String>> parameters = resource.priorities().isEmpty()
@@ -68,7 +71,7 @@ record KitUse(String user, Kind kind, String kit, List<Map<String, String>> para
                 state.replicationOf(tag).isOn() ? Set.of(Ability.REPLICATE) : Set.of());
     }
 
-    /** A node without parameters of its own, such as a witness, may never be shut down. */
+    /** The use of a kit for fencing. A node without parameters of its own, such as a witness, is left out: it may never be shut down. */
     private static KitUse of(ClusterState state, FencingSettings fencing) {
         var targets = fencing.nodeParameters().isEmpty()
                 ? state.nodes().keySet()
@@ -95,7 +98,7 @@ record KitUse(String user, Kind kind, String kit, List<Map<String, String>> para
                 .toList();
     }
 
-    /** The value of a secret is not checked, because the reason would show it. */
+    /** Why this version of the kit would refuse the parameters. The value of a secret is not checked, because the reason would show it. */
     private static List<String> problems(KitInfo version, Map<String, String> given) {
         var specs = new ArrayList<ParameterSpec>();
         var plain = new TreeMap<>(given);

@@ -159,7 +159,7 @@ record LocalChanges(
         return warnings.stream().map(each -> "\nwarning: " + each).collect(Collectors.joining());
     }
 
-    /** The node would return to the cluster's version at once. */
+    /** Refuses a local change of a plugin that is installed on all nodes: the node would return to the cluster's version at once. */
     private void requireOwn(String id, String command) throws RefusedChangeException {
         var jar = cluster.state().kits().plugin(id).jar();
         if (jar.exists()) {

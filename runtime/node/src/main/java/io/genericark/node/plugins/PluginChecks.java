@@ -47,7 +47,7 @@ final class PluginChecks {
         this.hosts = hosts;
     }
 
-    /** The file is to be used from now on, in place of any other with its id. */
+    /** Checks that the file may be used from now on, in place of any other with its id. */
     Approval toUse(PluginFile file, Origin origin, Demands demands)
             throws RefusedChangeException, IOException, InterruptedException {
         var all = files.list();
@@ -68,7 +68,10 @@ final class PluginChecks {
         return new Approval(kits, warnings);
     }
 
-    /** A jar that was installed before stays usable: the faulty part may be one that never runs here. */
+    /**
+     * The warnings about a jar's code. Errors refuse only a new jar: one that was installed before stays usable, as the
+     * faulty part may never run here.
+     */
     private static List<String> warningsOfCode(PluginFile file, List<KitInfo> kits, Origin origin, Demands demands)
             throws RefusedChangeException {
         var findings =
@@ -102,7 +105,11 @@ final class PluginChecks {
         return new Approval(List.of(), List.of());
     }
 
-    /** @param fate completes "so its plugin cannot" */
+    /**
+     * Checks that nothing needs the plugin or its kits.
+     *
+     * @param fate completes the refusal "so its plugin cannot"
+     */
     void toUnload(PluginFile file, Demands demands, String fate) throws RefusedChangeException, IOException {
         requireUnused(loadedFrom(List.of(file.path())), demands, fate);
         for (var other : files.list()) {
@@ -123,7 +130,10 @@ final class PluginChecks {
         return kits.stream().map(kit -> kit.descriptor().name()).toList();
     }
 
-    /** A file without a version is damaged, or no plugin: it may be overwritten. */
+    /**
+     * Refuses a file whose name belongs to another installed plugin. A file without a version is damaged or no plugin, and
+     * may be overwritten.
+     */
     private void requireFreeFileName(PluginFile file, List<PluginFile> all) throws RefusedChangeException {
         for (var other : all) {
             if (other.fileName().equals(file.fileName())
@@ -136,7 +146,7 @@ final class PluginChecks {
         }
     }
 
-    /** Kits with the same name disable each other, and one of them may be in use. */
+    /** Refuses kits whose names exist already: kits with the same name disable each other, and one of them may be in use. */
     private void requireNewNames(List<String> names, List<Path> replaced) throws RefusedChangeException {
         for (var kit : hosts.kits().kits()) {
             if (!replaced.contains(Path.of(kit.source()))

@@ -58,7 +58,7 @@ final class PluginHistory {
         }
     }
 
-    /** {@link PluginJar#NONE} when there is none. */
+    /** The jar that a rollback returns to; {@link PluginJar#NONE} when there is none. */
     PluginJar previous(String id) {
         return content.previous().getOrDefault(id, PluginJar.NONE);
     }

@@ -188,7 +188,7 @@ final class PluginReconciler {
         }
     }
 
-    /** Every node keeps both versions for the others, so that they outlive the nodes that had them first. */
+    /** Stores the current and the previous jar of a plugin. Every node does, so that they outlive the nodes that had them first. */
     private void stock(String id, ClusterPlugin plugin) {
         try {
             if (plugin.jar().exists() && !store.has(plugin.jar())) {

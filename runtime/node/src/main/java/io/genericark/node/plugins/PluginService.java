@@ -91,7 +91,7 @@ public final class PluginService implements AutoCloseable {
         }
     }
 
-    /** One round. Blocks. */
+    /** Runs one round of bringing the local plugins in line with the cluster's. Blocks. */
     synchronized void reconcile() {
         try {
             reconciler.round();
@@ -171,7 +171,7 @@ public final class PluginService implements AutoCloseable {
                 : local.make(change, options);
     }
 
-    /** A rollback goes as far as the change that it undoes. */
+    /** Whether the plugin's last change was made on all nodes, in which case its rollback is too. */
     private boolean wasLastOnAllNodes(String id) throws IOException {
         var plugin = cluster.state().kits().plugin(id);
         return plugin.jar().exists()

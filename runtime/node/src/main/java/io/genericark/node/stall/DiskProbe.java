@@ -69,7 +69,7 @@ final class DiskProbe {
         return writtenAt;
     }
 
-    /** Present while this node would vote too late. */
+    /** A warning while the state disk is so slow that this node would vote too late. */
     Optional<Diagnostic> slowness() {
         return latency.isTooSlow()
                 ? Optional.of(Diagnostic.warning(

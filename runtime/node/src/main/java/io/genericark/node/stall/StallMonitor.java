@@ -66,7 +66,10 @@ public final class StallMonitor {
         return detector.isReporter(node.self().value(), now) ? detector.problems(now) : List.of();
     }
 
-    /** A stalled node does not learn what the log says about it, and the log may take no commands at all. */
+    /**
+     * The stalls that the cluster's state does not show: a stalled node does not learn what the log says about it, and the
+     * log may take no commands at all.
+     */
     private List<Diagnostic> notInTheLog() {
         var shown = new ArrayList<>(forTheLog());
         node.state().nodes().values().stream()
@@ -129,7 +132,10 @@ public final class StallMonitor {
         logged = present;
     }
 
-    /** A leader commits only what it has flushed itself, and its heartbeats keep the others from electing another one. May block. */
+    /**
+     * Gives up the leadership while this node's disk stalls: a leader commits only what it has flushed itself, and its
+     * heartbeats keep the others from electing another one. May block.
+     */
     private void stepDownWhenStalled() {
         var consensus = node.log().consensus();
         if (own.isStalled() && consensus.isPresent() && node.log().view().role() == RaftRole.LEADER) {

@@ -31,7 +31,10 @@ record KnownVersion(
      */
     record Write(StoreRecord next, ClusterKey key, ByteBuffer content, long unbrokenSince, long sentAt) {}
 
-    /** Each holder gives the vote a new number. So a vote that rests as it did before has had no holder since. */
+    /**
+     * The version that a read has found. Each holder gives the vote a new number, so a vote that rests as it did before has
+     * had no holder since.
+     */
     static KnownVersion read(String version, StoreFormat.Opened opened, @Nullable KnownVersion before) {
         var record = opened.record();
         var unbrokenSince =

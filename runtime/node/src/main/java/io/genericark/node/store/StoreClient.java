@@ -124,7 +124,10 @@ final class StoreClient {
         }
     }
 
-    /** A conflict over an unchanged object is no other node's write. A cache may explain it for a moment. */
+    /**
+     * Writes over a version, and returns false if another node was faster. A conflict over an unchanged object is retried:
+     * a cache may explain it for a moment.
+     */
     private boolean isReplaced(KnownVersion over, Write write) throws StoreException {
         var giveUpAt = bootNanos.getAsLong() + settings.patience().toNanos();
         var pause = settings.pause();
@@ -249,7 +252,10 @@ final class StoreClient {
         }
     }
 
-    /** The word of the other node does not count against a vote that is in use: it would stop the holder's services. */
+    /**
+     * The fewest writes that the object must show. What the other node has seen does not count against a vote that is in
+     * use: it would stop the holder's services.
+     */
     private long leastWrites(StoreRecord record) {
         var own = Math.max(user.seenWrites(), known == null ? 0 : known.record().writes());
         return record.vote().of() == null ? Math.max(own, writesSeenByPeer) : own;

@@ -174,7 +174,7 @@ public final class StoreSession implements AutoCloseable {
         }
     }
 
-    /** Present while the object, as this node last saw it, needs a key other than the signing one. Does not block. */
+    /** A warning while the object, as this node last saw it, needs a key other than the signing one. Does not block. */
     public Optional<Diagnostic> keyProblem() {
         return hasOtherKey()
                 ? Optional.of(Diagnostic.warning(
@@ -189,7 +189,7 @@ public final class StoreSession implements AutoCloseable {
         return now != null && client.hasOlderKey(now);
     }
 
-    /** The key that sealed the object may be removed soon. */
+    /** Seals the object with the signing key if an older one has sealed it, because that may be removed soon. */
     private KnownVersion sealedAgain(KnownVersion version) throws StoreException {
         if (client.hasOlderKey(version) && mayCatchUp(version.record().vote())) {
             try {

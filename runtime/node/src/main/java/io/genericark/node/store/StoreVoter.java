@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  */
 final class StoreVoter implements PassiveVoter {
     private static final Duration NAP = Duration.ofSeconds(1);
-    /** Long enough for a snapshot and the entries after it, each with a slow write. */
+    /** The longest catch-up: enough for a snapshot and the entries after it, each with a slow write. */
     private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(10);
     /** After a failure, the next catch-up comes after the usual interval divided by this number. */
     private static final int SOONER = 100;

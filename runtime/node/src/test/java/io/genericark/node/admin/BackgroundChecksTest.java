@@ -19,7 +19,7 @@ class BackgroundChecksTest {
     private final ArrayDeque<Runnable> begun = new ArrayDeque<>();
     private final BackgroundChecks checks = new BackgroundChecks(SELF, begun::add);
 
-    /** As it arrives from a peer. */
+    /** A request that has been through the wire format, as one from a peer has. */
     private static AdminRequest request(int id) {
         return AdminJson.request(AdminJson.line(new AdminRequest.ExamineOn(SELF, "id" + id, AdminRequest.Scope.ALL)));
     }

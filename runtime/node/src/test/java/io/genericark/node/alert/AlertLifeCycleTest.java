@@ -58,7 +58,7 @@ class AlertLifeCycleTest {
         nodes.ticks(3);
     }
 
-    /** Its messages about this subject are beginnings and then one end, all with the same id and kind. */
+    /** Asserts that a destination's messages about this subject are beginnings and then one end, all with the same id and kind. */
     private List<Alert> assertOneIncident(String destination, String subject) {
         var got = nodes.messages.getOrDefault(destination, List.of()).stream()
                 .filter(alert -> alert.subject().equals(subject))

@@ -159,7 +159,7 @@ class AlertPairingTest {
             nodes.obstacles.clear();
         }
 
-        /** It returns with the whole log, with the commands that it has missed, or only with a snapshot of the present. */
+        /** Crashes a node. It returns with the whole log, with the commands that it has missed, or only with a snapshot of the present. */
         private void crash(NodeId node) throws IOException {
             pass(mayRepeat ? 0 : 12);
             nodes.kill(node);

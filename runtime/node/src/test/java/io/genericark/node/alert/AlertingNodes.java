@@ -180,12 +180,12 @@ final class AlertingNodes {
         }
     }
 
-    /** From a snapshot of the present state. */
+    /** Starts a node from a snapshot of the current state. */
     void start(NodeId id) {
         start(id, log.commands.size());
     }
 
-    /** From a snapshot after this many commands. It applies the others at once. */
+    /** Starts a node from a snapshot after this many commands. It applies the others at once. */
     void start(NodeId id, int snapshot) {
         running.put(id, new Node(id, snapshot));
     }
@@ -201,7 +201,7 @@ final class AlertingNodes {
         running.remove(id);
     }
 
-    /** So many seconds, in each of which every node that runs has a round. */
+    /** Lets this many seconds pass, with one tick of every running node in each. */
     void ticks(int seconds) throws IOException {
         for (var i = 0; i < seconds; i++) {
             log.now += 1_000;

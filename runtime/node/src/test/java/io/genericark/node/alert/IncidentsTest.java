@@ -37,7 +37,7 @@ class IncidentsTest {
         applied = log.commands.size();
     }
 
-    /** After some time without commands: what is due and worth an alert by default. */
+    /** Lets time pass without commands, and returns the alerts that are then due and sent by default. */
     private List<String> due(long laterMillis) {
         follow();
         log.now += laterMillis;

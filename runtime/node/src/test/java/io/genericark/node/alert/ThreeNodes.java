@@ -83,7 +83,7 @@ final class ThreeNodes {
         apply(new Command.Report(owner, incarnation(owner), epoch(), WEB, resource, note));
     }
 
-    /** The owner cannot keep it in service, and has released it. */
+    /** Makes the owner give up the service and release it. */
     void fail(String reason) {
         var owner = owner();
         apply(new Command.GiveUp(owner, incarnation(owner), epoch(), WEB, Action.RESTORE, reason));
@@ -100,7 +100,7 @@ final class ThreeNodes {
         apply(new Command.Released(owner(), incarnation(owner()), epoch(), WEB));
     }
 
-    /** The owner cannot stop it. */
+    /** Makes the owner report that it cannot stop the service. */
     void block() {
         apply(new Command.ReportBlocked(owner(), incarnation(owner()), epoch(), WEB, "remove ended with exit code 1"));
     }

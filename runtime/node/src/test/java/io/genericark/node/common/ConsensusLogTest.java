@@ -39,7 +39,7 @@ class ConsensusLogTest {
     @TempDir
     Path root;
 
-    /** Such as {@code ark.scripts-dir = /usr/bin}, where every program counts as a kit. */
+    /** A report can be too long with {@code ark.scripts-dir = /usr/bin}, for example, where every program counts as a kit. */
     @Test
     void whatIsTooLongForTheLogIsSaidAndTheNodeGoesOn() throws Exception {
         var failures = new ArrayList<String>();

@@ -30,7 +30,7 @@ class TimingInForceTest {
     private NodeSettings settings;
     private Path file = Path.of("");
 
-    /** The configuration has {@code wan}. */
+    /** Writes a configuration with the timing profile {@code wan}. */
     @BeforeEach
     void configure() throws Exception {
         var key = Files.writeString(directory.resolve("cluster.key"), "0123456789abcdef0123456789abcdef\n");

@@ -292,7 +292,7 @@ class KitHostRenewalTest {
         return new KitHostLaunch(usual.java(), options, usual.classPath(), settings, mark);
     }
 
-    /** For the kit-hosts that start from now on. */
+    /** Sets the JVM options of the kit-hosts that start from now on. */
     private Path jvmOptions(String options) throws IOException {
         return Files.writeString(directory.resolve("options"), options);
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** With a real service: a main process and one worker. */
+/** Tests the watcher with a real service: a main process and one worker. */
 @Timeout(120)
 @org.junit.jupiter.api.Tag("ci")
 class ServiceWatcherTest {

@@ -108,7 +108,7 @@ final class PluginCluster implements AutoCloseable {
         return file;
     }
 
-    /** Through the format of the wire. A node makes a round before it says how far it is. */
+    /** Delivers a request through the wire format. A node reconciles once before it reports its progress. */
     private AdminReply ask(AdminRequest.ToNode request) {
         var service = node(request.node()).service;
         if (service == null) {

@@ -436,7 +436,7 @@ class PluginServiceTest {
         return reply instanceof AdminReply.PluginChanged(String text) ? text : ((AdminReply.Failed) reply).text();
     }
 
-    /** After enough rounds to outlast the pause that follows a failure. */
+    /** What the node runs after enough rounds to outlast the pause that follows a failure. */
     private String running(NodeId node) {
         for (var round = 0; round < 8; round++) {
             cluster.node(node).service().reconcile();

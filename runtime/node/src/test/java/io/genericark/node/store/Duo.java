@@ -41,7 +41,7 @@ final class Duo implements AutoCloseable {
         links = peers.ids().stream().map(peers::relayTo).toList();
     }
 
-    /** Both peers run, one leads, and the object has followed it once. */
+    /** Starts both peers, and waits until one leads and the object has followed it once. */
     static Duo started(Path root, int snapshotEvery) throws Exception {
         Duo duo = new Duo(root, snapshotEvery);
         duo.make();
@@ -51,7 +51,7 @@ final class Duo implements AutoCloseable {
         return duo;
     }
 
-    /** Both peers run, and nothing else votes. */
+    /** Starts both peers without a shared object, so that nothing else votes. */
     static Duo withoutObject(Path root, int snapshotEvery) throws Exception {
         Duo duo = new Duo(root, snapshotEvery);
         duo.peers.startAll();
@@ -75,7 +75,7 @@ final class Duo implements AutoCloseable {
         addObjectAgain();
     }
 
-    /** The same for an object that the peers know already. */
+    /** Makes an object that the peers know already a voter again, and waits until it has followed. */
     void addObjectAgain() throws Exception {
         PeerId leader = peers.leader();
         peers.peer(leader).voters().changePassive(Set.of(PassiveVoter.named(STORE)), () -> {});
@@ -83,7 +83,7 @@ final class Duo implements AutoCloseable {
         await().atMost(LIMIT).until(() -> hasFollowed(leader));
     }
 
-    /** As when the interval of a resting object is over. */
+    /** Makes the object's next catch-up due, as when its interval at rest is over. */
     void makeCatchUpDue(PeerId leader) {
         ((StoreVoter) session(leader).voter()).catchUpSoon();
     }

@@ -47,7 +47,7 @@ class StoreSessionTest {
         return session(node, path, keys, STORE);
     }
 
-    /** Without patience: whatever has no answer is reported at once. */
+    /** A session that does not retry: whatever has no answer is reported at once. */
     private StoreSession session(NodeId node, SharedObject path, ClusterKeys keys, UUID store) {
         var settings = new StoreSettings(
                 store, node, Duration.ofSeconds(10), Duration.ZERO, Duration.ZERO, Duration.ofMinutes(10));

@@ -33,7 +33,7 @@ class StoreTrustTest {
     private final Node a = new Node("node-a");
     private final Node b = new Node("node-b");
 
-    /** What it knows survives its sessions. */
+    /** A node whose knowledge of the store survives its sessions. */
     private final class Node implements StoreUser {
         final NodeId id;
         final ObjectInMemory.Connection path = object.connect();

@@ -38,7 +38,7 @@ public final class AtomicFileOutputStream extends ByteArrayOutputStream {
         this.file = file.toPath().toAbsolutePath();
     }
 
-    /** Ratis deletes this file at its start. */
+    /** The temporary file for a write. Ratis deletes a leftover one at its start. */
     public static File getTemporaryFile(File file) {
         return new File(file + ".tmp");
     }

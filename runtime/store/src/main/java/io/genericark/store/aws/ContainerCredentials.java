@@ -56,7 +56,7 @@ final class ContainerCredentials {
         }
     }
 
-    /** The token is read again each time: EKS replaces the file. */
+    /** The authorization header, if a token is set. Its file is read each time, because EKS replaces it. */
     private static Map<String, String> authorization(AwsEnvironment environment) throws IOException {
         Optional<String> file = environment.variable("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE");
         Optional<String> token = file.isPresent()

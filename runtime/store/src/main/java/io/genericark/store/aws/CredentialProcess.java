@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class CredentialProcess {
     static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** A result is given out again for so long, so that a failing program is not started for each request. */
+    /** How long a result is reused, so that a failing program is not started for each request. */
     private static final Duration BETWEEN_RUNS = Duration.ofSeconds(10);
 
     private static final int MAX_BYTES = 64 * 1024;
@@ -38,7 +38,7 @@ final class CredentialProcess {
 
     private record Run(List<String> command, long startNanos, FutureTask<Credentials> result) {}
 
-    /** A program is killed after {@code limit}. */
+    /** @param limit the time after which a program is killed */
     CredentialProcess(InstantSource clock, Duration limit) {
         this.clock = clock;
         this.limit = limit;

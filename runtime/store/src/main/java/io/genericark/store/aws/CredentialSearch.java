@@ -76,7 +76,7 @@ final class CredentialSearch {
                                 file))));
     }
 
-    /** The last source, so its failure says where keys belong. */
+    /** The credentials of the instance's role. This is the last source, so its failure also says where keys belong. */
     private Credentials ofInstance() throws AwsAccessException, InterruptedException {
         try {
             return new InstanceMetadata(environment).credentials();
@@ -107,7 +107,7 @@ final class CredentialSearch {
                 "the variable AWS_ACCESS_KEY_ID");
     }
 
-    /** A default profile may also be there for the region only. */
+    /** Whether the default profile has a source of credentials. It may also exist for the region only. */
     private boolean hasDefaultProfile() throws AwsAccessException {
         Profiles profiles = Profiles.read(environment);
         return profiles.find(DEFAULT_PROFILE, KEY).isPresent()

@@ -15,7 +15,7 @@ public record Credentials(
         Optional<Instant> expiration,
         String origin) {
 
-    /** The HTTP client refuses other characters, with a message that quotes them. */
+    /** Whether key and token are printable ASCII. The HTTP client refuses other characters, with a message that quotes them. */
     boolean fitInHeaders() {
         return (accessKeyId + sessionToken.orElse("")).chars().allMatch(each -> each >= ' ' && each <= '~');
     }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class CurrentCredentials {
     private static final Logger LOG = LoggerFactory.getLogger(CurrentCredentials.class);
 
-    /** AWS has new credentials at least five minutes before the old ones expire. */
+    /** The shortest time between two renewals. AWS has new credentials at least five minutes before the old ones expire. */
     private static final Duration BETWEEN_RENEWALS = Duration.ofMinutes(1);
 
     /** How long a request that has no usable keys waits for a program. The program goes on, for a later request. */
@@ -55,7 +55,7 @@ public final class CurrentCredentials {
         return now.credentials();
     }
 
-    /** Reads them again, because AWS refused these; the same if there are no others. */
+    /** Reads the credentials again, because AWS has refused these. Returns the same ones if there are no others. */
     public Credentials insteadOf(Credentials refused) throws AwsAccessException, InterruptedException {
         return insteadOf(Optional.of(refused));
     }

@@ -28,7 +28,7 @@ final class NumberedFiles {
     private static final Pattern NUMBERED = Pattern.compile("store\\.([1-9][0-9]{0,17})");
     private static final String TEMPORARY = "store.tmp.";
 
-    /** Much longer than a request takes, and than an NFS client keeps an old list of the directory. */
+    /** How long old files are kept: much longer than a request takes, and than an NFS client caches the list of a directory. */
     private static final Duration KEPT = Duration.ofMinutes(10);
 
     private static final int ATTEMPTS = 3;
@@ -124,7 +124,7 @@ final class NumberedFiles {
         return directory.resolve("store." + number);
     }
 
-    /** 0 if there is none. Looks further than the list, which may be old on NFS. */
+    /** The highest number of a file; 0 if there is none. It probes beyond the directory's list, which may be stale on NFS. */
     private long highest() throws IOException {
         NavigableSet<Long> numbers = numbers();
         long highest = numbers.isEmpty() ? 0 : numbers.last();
@@ -158,8 +158,8 @@ final class NumberedFiles {
     }
 
     /**
-     * NFS repeats a request whose answer was lost, and the second one fails because the first one was done. So a failure is none if the file
-     * has two names.
+     * Creates the link; false if the name is taken. NFS repeats a request whose answer was lost, and the second one then
+     * fails. So a failure does not count if the file has two names.
      */
     private boolean link(Path temporary, Path name) throws IOException {
         try {

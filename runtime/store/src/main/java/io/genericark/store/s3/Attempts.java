@@ -17,7 +17,7 @@ final class Attempts {
     private final Duration repeatAfter;
     private final Runnable renewConnections;
 
-    /** A request that is neither answered nor refused for {@code repeatAfter} is sent again. */
+    /** @param repeatAfter a request that is neither answered nor refused for this long is sent again */
     Attempts(Duration repeatAfter, Runnable renewConnections) {
         this.repeatAfter = repeatAfter;
         this.renewConnections = renewConnections;

@@ -5,7 +5,7 @@ import io.genericark.http.Http;
 
 /** What one attempt of a request has shown. All but {@link Open} are decisions. */
 sealed interface Reply {
-    /** Done; or not modified, if a read asked for something newer. */
+    /** The request was carried out, or a read that asked for a newer version was answered with "not modified". */
     record Done(Http.Answer answer) implements Reply {}
 
     /** The request was not carried out, because its condition does not hold. */

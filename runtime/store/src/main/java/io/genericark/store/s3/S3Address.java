@@ -35,7 +35,7 @@ public record S3Address(
         this(bucket, key, region, endpoint, profile, Optional.empty());
     }
 
-    /** Bucket and key. */
+    /** The bucket and the key as {@code s3://BUCKET/KEY}, without further settings. */
     public String uri() {
         return "s3://" + bucket + "/" + key;
     }

@@ -111,7 +111,7 @@ public final class S3Object implements SharedObject {
         return answer;
     }
 
-    /** A conflict is answered only after a read. */
+    /** Whether the last read has found this version. A write is answered with a conflict only after such a read. */
     private boolean wasLastRead(String version) {
         ReadAnswer.Found found = last;
         return found != null && found.version().equals(version);
@@ -121,7 +121,7 @@ public final class S3Object implements SharedObject {
         return System.nanoTime() + within.toNanos();
     }
 
-    /** What has not changed since the last read is not sent again. */
+    /** Reads the object, conditionally if it was read before, so that unchanged content is not transferred again. */
     private ReadAnswer read(long end) {
         ReadAnswer.Found before = last;
         Map<String, String> unlessSame =
@@ -176,7 +176,7 @@ public final class S3Object implements SharedObject {
         };
     }
 
-    /** A bucket with a retention period refuses a write without a checksum. */
+    /** The headers of a write. They include a checksum, without which a bucket with a retention period refuses it. */
     private Map<String, String> headersOfWrite(Map<String, String> condition, ByteBuffer body) {
         Map<String, String> headers = new HashMap<>(condition);
         headers.put("content-md5", md5(body));

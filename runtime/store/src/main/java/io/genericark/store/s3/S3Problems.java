@@ -32,7 +32,7 @@ final class S3Problems {
         this.clock = clock;
     }
 
-    /** The request may succeed when it is sent again. */
+    /** The problem for a transient error: the request may succeed when it is sent again. */
     Diagnostic passing(String method, S3Target target, S3Error error) {
         return problem(
                 method,
@@ -106,7 +106,7 @@ final class S3Problems {
         return false;
     }
 
-    /** The request will not succeed before somebody has solved the problem. */
+    /** The problem for a refusal: the request will not succeed until an operator has solved it. */
     Diagnostic refused(String method, S3Target target, Credentials credentials, S3Error error) {
         return switch (error.code()) {
             case "PermanentRedirect",

@@ -78,7 +78,7 @@ final class S3Requests {
         return Optional.ofNullable(known);
     }
 
-    /** Found with the first request, because it may need the metadata service. */
+    /** Where the requests go. That is resolved at the first request, because it may need the metadata service. */
     private S3Target target() throws AwsAccessException, InterruptedException {
         S3Target target = known;
         if (target == null) {

@@ -58,7 +58,10 @@ record S3Target(URI url, String region) {
                 + "." + region + "." + Partition.of(region).domain();
     }
 
-    /** The certificate of S3 covers one label before its name: a bucket with a dot goes into the path. */
+    /**
+     * Host and path of an object in AWS. A bucket with a dot goes into the path, because S3's certificate covers only one
+     * label before its name.
+     */
     private static String inAws(S3Address address, String host) {
         return address.bucket().contains(".")
                 ? host + pathWithBucket(address)

@@ -48,7 +48,7 @@ public record VoterState(long term, @Nullable PeerId votedFor, Snapshot snapshot
         return entry.getIndex() < snapshot.last().getIndex() || entry.equals(at(entry.getIndex()));
     }
 
-    /** What the snapshot includes was committed, so it is the same for every leader. */
+    /** Whether this voter has the entry. One that the snapshot includes was committed, so it is the same for every leader. */
     private boolean has(LogEntryProto offered) {
         return offered.getIndex() <= snapshot.last().getIndex() || covers(TermIndex.valueOf(offered));
     }
@@ -68,7 +68,7 @@ public record VoterState(long term, @Nullable PeerId votedFor, Snapshot snapshot
         return place < entries.size() ? entries.subList((int) place, entries.size()) : List.of();
     }
 
-    /** A newer term begins without a vote. */
+    /** A copy in the given term, without a vote, if that term is newer. */
     public VoterState inTerm(long newest) {
         return newest > term ? new VoterState(newest, null, snapshot, entries) : this;
     }

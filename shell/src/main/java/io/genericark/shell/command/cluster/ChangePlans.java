@@ -171,7 +171,10 @@ record ChangePlans(Ark ark, String file, String again, boolean hasDelete) {
         }
     }
 
-    /** The owner releases a part that was split off and is not wanted. Until then that part cannot be deleted. */
+    /**
+     * The progress of releasing the parts that were split off and are not wanted. They cannot be deleted before their owner
+     * has released them.
+     */
     private static Progress released(ClusterSnapshot snapshot, List<Tag> parts) {
         return parts.stream()
                 .filter(tag -> !snapshot.isWanted(tag)
@@ -181,7 +184,7 @@ record ChangePlans(Ark ark, String file, String again, boolean hasDelete) {
                 .orElse(new Progress.Done("done"));
     }
 
-    /** All have been started already; one that fails does not keep the others from being waited for. */
+    /** Waits for resources that have all been started already. After one has failed, it still waits for the others. */
     private Exit await(List<Tag> started, WaitOptions wait) throws InterruptedException {
         var exit = Exit.OK;
         var running = new HashSet<Tag>(); // so that hundreds of them do not take a snapshot each

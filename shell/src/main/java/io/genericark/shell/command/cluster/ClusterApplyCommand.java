@@ -115,7 +115,7 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
         }
     }
 
-    /** A resource that exists may have a kit that this node lacks. */
+    /** The kits of the existing resources, which count as valid even if this node lacks them. */
     private static Set<String> kits(ClusterSnapshot snapshot) {
         return snapshot.state().resources().values().stream().map(Resource::kit).collect(Collectors.toSet());
     }

@@ -167,7 +167,7 @@ final class ClusterBackupCommand extends Subcommand implements Callable<Integer>
         }
     }
 
-    /** Half a backup is worse than none. */
+    /** Deletes an incomplete backup file, which is worse than none. */
     private void deleteQuietly() {
         try {
             Files.deleteIfExists(file);

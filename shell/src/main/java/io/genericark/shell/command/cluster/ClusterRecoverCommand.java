@@ -61,7 +61,10 @@ final class ClusterRecoverCommand extends Subcommand implements Callable<Integer
                 () -> view.resources().stream().map(row -> row.tag().value()).toList());
     }
 
-    /** The node starts again at once, so its answer may be lost, and it does not answer for a moment. The new epoch shows the result. */
+    /**
+     * Requests the recovery and waits for the new epoch, which shows the result: the node starts again at once, so its
+     * answer may be lost.
+     */
     private void recover(AdminReply.RecoveryPlan plan) throws InterruptedException {
         var time = ark().console().time();
         var end = time.nowMillis() + RESTART_MILLIS;

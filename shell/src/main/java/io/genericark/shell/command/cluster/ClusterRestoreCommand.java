@@ -165,7 +165,7 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
                 .toList();
     }
 
-    /** A kit that this node lacks may have a data check, too. */
+    /** Whether a kit may have replicated data. An unknown kit counts as one that may, unless it arrives with the backup. */
     private boolean mayReplicate(String name, Set<String> arriving) {
         try {
             return ark().node().kitsToUse(name).kits().stream()
@@ -309,7 +309,7 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
         DefinitionSecrets.of(wanted).sentences().forEach(each -> tell("note: {}", Message.unstructured(each)));
     }
 
-    /** Every node keeps its copy of a kit that was not distributed in the old cluster. */
+    /** Installs the backup's kits. Every node keeps its copy of a kit that was not distributed in the old cluster. */
     private void install(List<Installation> kits, Definition wanted) throws InterruptedException {
         var submitter = submitter();
         for (var each : kits) {

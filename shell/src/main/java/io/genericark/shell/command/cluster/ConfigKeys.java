@@ -23,7 +23,7 @@ record ConfigKeys(Config keys) {
         return keys.root().unwrapped();
     }
 
-    /** The keys that have another value there. */
+    /** The keys whose values differ between both configurations. */
     SortedSet<String> differences(ConfigKeys other) {
         var ours = flat();
         var theirs = other.flat();

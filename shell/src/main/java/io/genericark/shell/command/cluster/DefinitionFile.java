@@ -56,7 +56,10 @@ public final class DefinitionFile {
     private static final Set<String> WAITING =
             Set.of("resource start", "resource stop", "kit push", "node drain", "resource set", "cluster set");
 
-    /** A definition says only that a node is drained or a resource runs. The plan warns of what that does. */
+    /**
+     * The commands that a definition takes without their usual checks: it says only that a node is drained or a resource
+     * runs, and the plan warns of what that does.
+     */
     private static final Set<String> UNCONDITIONAL = Set.of("node drain", "resource start");
 
     private final InMemoryKits kits;

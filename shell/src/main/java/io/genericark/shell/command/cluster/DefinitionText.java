@@ -85,7 +85,7 @@ final class DefinitionText {
         commands.add(command.toString());
     }
 
-    /** The members of a group may be in another state, and have their own commands. */
+    /** Adds a command for this resource only. The members of a group may be in another state, and have their own commands. */
     private void addOnlyFor(Tag tag, WrittenCommand command) {
         add(Group.hasMembers(definition.resources().get(tag)) ? command.word("--only") : command);
     }

@@ -41,7 +41,7 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
         this.trusted = Set.copyOf(trusted);
     }
 
-    /** The words of the command that asks next. */
+    /** Sets the words of the command that will ask for kits next. */
     void expect(List<String> words) {
         command = List.copyOf(words);
     }
@@ -53,7 +53,7 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
         return answer;
     }
 
-    /** A kit as the commands so far have got it. */
+    /** A kit as it was described to the earlier commands, if one of them asked for it. */
     Optional<Kit> answered(String name) {
         return Optional.ofNullable(answered.get(name));
     }
@@ -83,7 +83,10 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
         }
     }
 
-    /** A file may have a thousand lines, and the node reads its kits again for each name that it does not know. */
+    /**
+     * Asks for a kit only once. A file may have a thousand lines, and the node reads its kits again for each name that it
+     * does not know.
+     */
     private KitList once(String name, Function<String, KitList> question) {
         return byName.computeIfAbsent(name, _ -> {
             ofTheNode = null;

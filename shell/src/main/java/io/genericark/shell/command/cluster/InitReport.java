@@ -152,7 +152,7 @@ record InitReport(
         return service == Service.FAILED ? Exit.FAILED : Exit.OK;
     }
 
-    /** Commands are not wrapped, so that they can be pasted. */
+    /** The report as text. Commands are not wrapped, so that they can be pasted. */
     String text(Page page) {
         var language = page.language();
         var done = Message.of(

@@ -21,7 +21,7 @@ final class WrongLines {
     /** The failures that concern a single line. Any other one, such as a node that does not answer, would recur in each line. */
     private static final Set<Exit> OF_THE_LINE = Set.of(Exit.USAGE, Exit.NOT_FOUND, Exit.REFUSED);
 
-    /** Past a limit of the cluster, every further line is wrong, and each takes time to find that out. */
+    /** The most wrong lines that are reported. Past a limit of the cluster, every further line is wrong, and each takes time to check. */
     private static final int MOST = 100;
 
     private final InMemoryCluster cluster;

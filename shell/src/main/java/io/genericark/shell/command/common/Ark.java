@@ -128,7 +128,7 @@ public final class Ark {
         return typed;
     }
 
-    /** The last of them, which may have only begun. */
+    /** The last word of the line that is being completed, which may be unfinished. */
     public String begun() {
         return typed.isEmpty() ? "" : typed.getLast();
     }

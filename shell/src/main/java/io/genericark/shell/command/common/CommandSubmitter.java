@@ -356,7 +356,7 @@ public final class CommandSubmitter {
         }
     }
 
-    /** A node that is being removed ends before it could report the result. */
+    /** Gets the next snapshot, and explains the silence of a node that is being removed: it ends before it could report the result. */
     private ClusterSnapshot snapshotAfter(Optional<ClusterSnapshot> last) {
         try {
             return ark.node().snapshot();

@@ -37,12 +37,12 @@ public record Dialogue(Ark ark) {
         }
     }
 
-    /** Enter means yes. */
+    /** Asks a yes-or-no question whose default is yes. */
     public boolean agrees(Message question) {
         return choice(ark.say(question) + " [Y/n] ").orElse(true);
     }
 
-    /** Enter means no. */
+    /** Asks a yes-or-no question whose default is no. */
     public boolean wants(Message question) {
         return choice(ark.say(question) + " [y/N] ").orElse(false);
     }

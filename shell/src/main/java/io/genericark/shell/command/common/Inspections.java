@@ -79,7 +79,7 @@ public final class Inspections {
         return text(seen.outcome(), seen, language);
     }
 
-    /** The outcome OK says only that the preflight ran, so the worst finding takes its place. */
+    /** Formats a preflight. The outcome OK says only that it ran, so the worst finding takes its place. */
     public static String textOfPreflight(Inspected seen, Language language) {
         return Stream.of(Severity.ERROR, Severity.WARNING, Severity.UNKNOWN)
                 .filter(severity -> seen.outcome().equals("OK") && has(seen.findings(), severity))

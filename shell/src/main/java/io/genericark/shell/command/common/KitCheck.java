@@ -84,7 +84,7 @@ public final class KitCheck {
                         "kit {} of {} cannot {}. Next: ark kit show {}", kit, tag, Message.of(cannot), kit);
     }
 
-    /** A kit that is yet to be pushed has no known abilities, and passes. */
+    /** Fails if the kit cannot replicate as the policy asks. A kit that is yet to be pushed has no known abilities, and passes. */
     public static void requireReplication(Kit kit, Tag tag, ReplicationPolicy policy) {
         if (policy.mode() != ReplicationPolicy.Mode.OFF && !kit.abilities().isEmpty()) {
             requireAbility(kit, "REPLICATE", tag, "replicate");
@@ -146,7 +146,10 @@ public final class KitCheck {
         }
     }
 
-    /** A kit checks its choices itself, but an agent may take an unexpected word for "no". */
+    /**
+     * What is wrong with a parameter's value. Choices are checked only for an agent, which may take an unexpected word for
+     * "no"; a kit checks its own.
+     */
     static Optional<String> problem(Parameter parameter, String text) {
         if (SecretParameters.secretIn(text).isPresent()) {
             return Optional.empty();

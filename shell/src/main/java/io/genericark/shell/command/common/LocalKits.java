@@ -226,7 +226,7 @@ public final class LocalKits {
         return scripts == null ? withHere(scripts(), Path.of("").toAbsolutePath()) : scripts();
     }
 
-    /** {@code kit new} writes into the working directory when that has no {@code scripts}. */
+    /** Adds the working directory to the search, because {@code kit new} writes there when it has no {@code scripts}. */
     static List<Path> withHere(List<Path> directories, Path here) {
         return Stream.of(
                         Stream.of(here.resolve("scripts")).filter(directories::contains),

@@ -109,7 +109,7 @@ public record Plans(Ark ark) {
         }
     }
 
-    /** A node that has just died counts as lost only when a majority has noticed it. */
+    /** Refuses a switchover to a node that is silent. One that has just died counts as lost only when a majority has noticed it. */
     public static void requireHeard(ClusterSnapshot snapshot, Command command) {
         if (command instanceof Command.Switchover move
                 && snapshot.peer(move.to()).filter(p -> p.pathsUp() == 0).isPresent()) {

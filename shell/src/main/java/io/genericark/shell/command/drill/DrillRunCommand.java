@@ -204,7 +204,10 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
         return plan;
     }
 
-    /** The drill may kill the node that this command talks to, so that node may be away for as long as a step may take. */
+    /**
+     * Follows the drill to its end. It may kill the node that this command talks to, so that node may be away for as long
+     * as a step may take.
+     */
     private int watch(long after) throws InterruptedException {
         var time = ark().console().time();
         var line = new ProgressLine(ark().console());

@@ -43,13 +43,13 @@ public record CommandHelp(CommandSpec command, Language language) {
                         : " [OPTIONS]");
     }
 
-    /** One paragraph. */
+    /** The command's description as one paragraph. */
     String description() {
         var lines = language.text(String.join("\n", command.usageMessage().description()));
         return lines.replaceAll("(?<=[。、])\n", "").replace('\n', ' ');
     }
 
-    /** The first sentence. */
+    /** The first sentence of the command's description. */
     public String summary() {
         return BETWEEN_SENTENCES.split(description(), 2)[0];
     }

@@ -12,12 +12,12 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The help as text. Lines are wrapped between words, never cut. Pure. */
 public final class HelpText {
-    /** The launcher starts these; the grammar does not have them. */
+    /** The commands that the launcher starts as programs of their own; the grammar does not have them. */
     public static final List<String> PROGRAMS = List.of("agent", "demo");
 
     private static final int WITHOUT_TERMINAL = 80;
     private static final int WIDEST = 100;
-    /** The text of a longer label begins on the next line. */
+    /** The widest label that has its text next to it; that of a wider one begins on the next line. */
     private static final int LONGEST_LABEL = 36;
 
     private static final List<Argument> EVERY_DAY = List.of(

@@ -103,7 +103,7 @@ public final class ManualPage {
         roff.append(name).append(" \"").append(escaped(argument)).append("\"\n");
     }
 
-    /** A line that begins with a period would be a request. */
+    /** Appends a line of text. A leading period is escaped, because roff would take the line for a request. */
     private void text(String line) {
         roff.append(line.startsWith(".") ? "\\&" : "").append(escaped(line)).append('\n');
     }

@@ -30,7 +30,7 @@ public final class Suggestions {
         return OtherTools.commandsFor(line);
     }
 
-    /** The whole command, such as {@code ark resource show}. */
+    /** The whole command that the user probably meant, such as {@code ark resource show}; only a harmless one is suggested. */
     public static Optional<String> forCommand(CommandSpec parent, String typo) {
         return nearest(typo, parent.subcommands().keySet())
                 .map(name ->

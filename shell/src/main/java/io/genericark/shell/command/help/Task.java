@@ -41,7 +41,7 @@ record Task(String title, List<String> commands) {
         return new Task(title, List.of(commands.split(" ", -1)));
     }
 
-    /** All subcommands. Those of no task come last, under a general title. */
+    /** Groups all subcommands of a command by task. Those of no task come last, under a general title. */
     static List<Task> of(CommandSpec parent) {
         var tasks = new ArrayList<>(BY_PARENT.getOrDefault(parent.qualifiedName(), List.of()));
         var others = new ArrayList<>(parent.subcommands().keySet());

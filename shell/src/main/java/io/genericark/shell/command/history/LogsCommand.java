@@ -166,7 +166,7 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
         answers.forEach((each, part) -> last.merge(each, part.last(), Math::max));
     }
 
-    /** Nodes may join meanwhile. */
+    /** A fresh snapshot, because nodes may have joined; the given one while the local node restarts. */
     private ClusterSnapshot newest(ClusterSnapshot snapshot) {
         try {
             return snapshot();

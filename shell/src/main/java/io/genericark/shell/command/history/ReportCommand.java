@@ -72,7 +72,7 @@ final class ReportCommand extends Subcommand implements Callable<Integer> {
         return Exit.OK.code();
     }
 
-    /** A month without operations was quiet only if there are earlier ones. */
+    /** Whether the history begins only after the month. A month without operations was quiet only if there are earlier ones. */
     private boolean beginsAfter(AdminReply.History sinceMonth, long endMillis) {
         return isAllLater(sinceMonth, endMillis)
                 && isAllLater(

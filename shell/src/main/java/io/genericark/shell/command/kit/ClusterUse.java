@@ -24,12 +24,12 @@ final class ClusterUse {
                 .toList();
     }
 
-    /** A unit may be named with or without its type. */
+    /** A kit's name for comparisons: a systemd unit may be named with or without its type. */
     private static String name(String kit) {
         return KitCompatibility.baseName(kit).replaceFirst("^(systemd:.*)\\.service$", "$1");
     }
 
-    /** Why not; empty if the cluster is known neither to run nor to start any resource of the kit. */
+    /** Why the kit must not be tried here; empty if the cluster is known neither to run nor to start any resource of it. */
     static Optional<Message> objection(ClusterSnapshot snapshot, String kit) {
         if (!snapshot.hasQuorum()) {
             return Optional.of(Message.of(

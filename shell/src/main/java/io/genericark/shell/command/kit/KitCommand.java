@@ -125,7 +125,7 @@ public final class KitCommand extends Subcommand {
                 });
     }
 
-    /** An option that was not given is null. */
+    /** An option's values, or an empty list for null, which is how picocli leaves an option that was not given. */
     private static <T> List<T> orNone(@Nullable List<T> given) {
         return given == null ? new ArrayList<>() : given;
     }

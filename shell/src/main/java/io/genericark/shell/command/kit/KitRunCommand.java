@@ -251,7 +251,10 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
                 config.map(node -> Python.valueOf(node.kits().python().name())).orElse(Python.AUTO));
     }
 
-    /** The cluster is asked after the kit is loaded: only then is the name in a jar known, and loading takes a while. */
+    /**
+     * Runs the action in a trial kit-host. The cluster is asked after the kit is loaded: only then is the name in a jar
+     * known, and loading takes a while.
+     */
     private int inTrial(TrialRun trial, TrialRun.Target target, KitAction action, Printer printer)
             throws TrialHost.Lost, InterruptedException {
         var name = trial.kit().descriptor().name();

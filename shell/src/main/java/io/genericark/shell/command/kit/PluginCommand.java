@@ -59,7 +59,7 @@ public final class PluginCommand extends Subcommand {
             return optionsOfRollback();
         }
 
-        /** The last change decides whether that is on all nodes. */
+        /** The options of a rollback. Whether it applies to all nodes is decided by the change that it undoes. */
         private PluginOptions optionsOfRollback() {
             return new PluginOptions(allNodes, new TreeSet<>(skipped), force);
         }

@@ -77,7 +77,7 @@ final class MaintenanceTurn {
         }
     }
 
-    /** The node always gets the time to apply a command. */
+    /** Options that wait for the remaining time, but at least as long as the node needs to apply a command. */
     private WaitOptions timeLeft() {
         var left = longest.toMillis() - (ark.console().time().nowMillis() - began);
         return WaitOptions.atMost(Duration.ofMillis(Math.max(left, CommandSubmitter.SUBMIT_MILLIS)));

@@ -84,7 +84,7 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
         return submitter().service(command, wait, now -> Progress.drained(now, node, services));
     }
 
-    /** A node that has just died counts as lost only when a majority has noticed it. */
+    /** Refuses the drain if the resource would not move. A node that has just died counts as lost only when a majority has noticed it. */
     private void requireSuccessor(ClusterSnapshot snapshot, ClusterState after, Tag tag) {
         var why = HealthProblems.notDrained(after, Hierarchies.of(after, tag)).map(Problem::why);
         if (why.isPresent()) {

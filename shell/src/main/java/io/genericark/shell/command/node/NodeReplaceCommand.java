@@ -85,7 +85,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
         return finish(new RemoveNode(old), inheritance);
     }
 
-    /** The cluster exchanges the nodes by itself, and nothing is inherited. */
+    /** Submits the replacement without waiting. The cluster exchanges the nodes by itself, and nothing is inherited. */
     private int withoutWaiting(ClusterSnapshot snapshot, AddNode replace, Inheritance inheritance)
             throws InterruptedException {
         plans().requireHarmless(snapshot, List.of(replace));

@@ -57,7 +57,7 @@ record RestartPreparation(Ark ark, NodeId node) {
         return needingArk(state).stream().anyMatch(tag -> target(state, tag).isPresent());
     }
 
-    /** One resource of each such hierarchy. */
+    /** One resource of each hierarchy on this node that cannot keep running without ark. */
     private List<Tag> needingArk(ClusterState state) {
         var owned = owned(state);
         if (owned.isEmpty()) {

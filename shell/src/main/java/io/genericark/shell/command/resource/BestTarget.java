@@ -48,7 +48,10 @@ final class BestTarget {
                         tag));
     }
 
-    /** The request overrules {@code failover=ask} and {@code notify}. To leave its site, the operator has to name the node. */
+    /**
+     * Why a node cannot be the target; null if it can. The request overrules {@code failover=ask} and {@code notify}. To
+     * leave its site, the operator has to name the node.
+     */
     private static @Nullable Message obstacle(ClusterSnapshot snapshot, Hierarchy hierarchy, NodeId node) {
         var state = snapshot.state();
         var placement = state.placementOf(hierarchy.key());

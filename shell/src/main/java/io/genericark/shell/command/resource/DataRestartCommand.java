@@ -160,7 +160,7 @@ public final class DataRestartCommand extends Subcommand implements Callable<Int
                 WaitOptions.atMost(timeout), now -> RestartProgress.afterSwitchover(now.state(), tag, move.to()));
     }
 
-    /** A replica that has not connected comes first: its restart either brings it back, or says why not. */
+    /** The replicas to restart again. One that has not connected comes first: its restart either brings it back, or says why not. */
     private List<NodeId> secondRound(List<NodeId> warned) {
         var standbys = snapshot().state().replicationOf(tag).report().standbys();
         return standbys.entrySet().stream()

@@ -28,7 +28,7 @@ record KitTimeouts(Kit kit, NodeParameters given) {
                 .withRecoverTimeoutMillis(Math.max(policy.recoverTimeoutMillis(), kit.recoverTimeoutMillis() + delay));
     }
 
-    /** A script's parameter of that name means something else. */
+    /** The longest start delay that is given for an agent. A script's parameter of that name means something else. */
     private long delayMillis() {
         return given.values(StartDelay.SPEC.name()).stream()
                 .filter(_ -> kit.acceptsUndeclared())

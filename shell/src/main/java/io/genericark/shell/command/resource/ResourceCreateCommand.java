@@ -201,7 +201,7 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
         }
     }
 
-    /** The kit may be installed there later; until then the resource cannot run there. */
+    /** Warns of the nodes that lack the kit. It may be installed there later; until then the resource cannot run there. */
     private void warnWhereMissing(Resource resource, AdminReply.Kit kit) {
         var snapshot = snapshot();
         var row = KitRow.of(snapshot, KitCompatibility.baseName(resource.kit()));

@@ -83,7 +83,7 @@ final class ResourceDependCommand extends Subcommand implements Callable<Integer
         }
     }
 
-    /** A failure on the owner ends the wait at once: on another node the child is of no use. */
+    /** The progress of the child's start. A failure on the owner ends the wait at once: on another node the child is of no use. */
     private Progress started(ClusterSnapshot now, NodeId owner) {
         var failure = now.state().placementOf(child).failedOn().get(owner);
         return failure == null ? Progress.toService(now, child, owner) : new Progress.Failed(failure);

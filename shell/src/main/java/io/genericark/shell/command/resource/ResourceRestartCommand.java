@@ -28,7 +28,7 @@ final class ResourceRestartCommand extends Subcommand implements Callable<Intege
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    /** One command, so that no interruption can leave the service stopped. */
+    /** Submits the restart as one command, so that no interruption can leave the service stopped. */
     @Override
     public Integer call() throws InterruptedException {
         var snapshot = snapshot();

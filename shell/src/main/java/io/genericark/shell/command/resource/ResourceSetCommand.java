@@ -160,7 +160,7 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
         return changes;
     }
 
-    /** What is given overrides what the delay needs. */
+    /** Amends the policy for the start delay, and then with the given values, which override that. */
     private Amendment policy(UnaryOperator<Policy> withDelay, Map<String, String> given) {
         return seen -> new Command.SetPolicy(
                 tag,

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The questions of {@code ark resource create}. Changes nothing: the result is the commands to run. For one use. */
 final class ResourceWizard {
-    /** A kit with more optional parameters is asked about them as a whole first. */
+    /** The most optional parameters that are asked for one by one without first asking whether to set any. */
     private static final int FEW = 4;
 
     /** A resource that is yet to be created. */
@@ -46,7 +46,7 @@ final class ResourceWizard {
     private final Ark ark;
     private final Dialogue dialogue;
     private final ClusterSnapshot snapshot;
-    /** Children before their parents. */
+    /** The resources to create, children before their parents. */
     private final Map<Tag, Draft> drafts = new LinkedHashMap<>();
     /** The resource that the questions are about, and the new ones that need it. */
     private final Set<Tag> open = new HashSet<>();

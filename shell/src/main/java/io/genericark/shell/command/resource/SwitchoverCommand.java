@@ -165,7 +165,7 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
                 : submitter().now(command);
     }
 
-    /** Does not ask: nothing is interrupted yet, and the answer says how to cancel. */
+    /** Schedules a switchover without asking: nothing is interrupted yet, and the answer says how to cancel. */
     private int schedule(String text, KitOverride overlook) {
         var now = Instant.ofEpochMilli(nowMillis()).atZone(zone());
         var time = FutureTime.parse(text, now);
@@ -182,7 +182,7 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
         return exit;
     }
 
-    /** A stopped resource stays stopped, while what it needs moves. */
+    /** The resource to name in the switchover. A stopped one stays stopped, so a wanted resource of its hierarchy is named instead. */
     private Tag moved(ClusterSnapshot snapshot) {
         var state = snapshot.state();
         return snapshot.isWanted(tag) || !state.resources().containsKey(tag)

@@ -132,7 +132,10 @@ public final class AlertCommand extends Subcommand implements Callable<Integer> 
         return results;
     }
 
-    /** A success ends the node's warning. Files of another user would be unusable for the node. */
+    /**
+     * Records successful tests in the outbox, which ends the node's warning. Only its owner does, since the node could not
+     * use another user's files.
+     */
     private void remember(List<AlertsView.Test> results, ArkConfig config) {
         var outbox = new Outbox(config.node().stateDir().resolve("alerts"));
         try {

@@ -80,7 +80,10 @@ final class AwsTrial {
         return new Result(self, List.copyOf(examinations), List.copyOf(skipped), List.copyOf(calls), warnings());
     }
 
-    /** A definition does not name witnesses, so the votes are known only with a store, which is for two nodes. */
+    /**
+     * The warnings about timing and majority. A definition does not name witnesses, so the votes are known only with a
+     * store, which is for two nodes.
+     */
     private List<ProblemRow> warnings() {
         var rows = new ArrayList<ProblemRow>();
         regions.timing(self.value(), timing.protocol(), "ark init --timing wan").ifPresent(rows::add);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 /** The option {@code --node} of checks: runs them on that node, or on the one that answers. */
 public final class CheckedNode {
     private static final long ASK_EVERY_MILLIS = 200;
-    /** A busy node may miss one question. */
+    /** How many requests in a row may go unanswered, because a busy node may miss one. */
     private static final int ATTEMPTS = 3;
 
     @Option(
@@ -85,7 +85,7 @@ public final class CheckedNode {
         return UUID.randomUUID().toString();
     }
 
-    /** The node ends each check at its timeout. */
+    /** Repeats a request until the check is no longer pending. It needs no limit, because the node ends each check at its timeout. */
     private static <T extends AdminReply> T await(Ark ark, AdminRequest.ToNode request, Class<T> expected)
             throws InterruptedException {
         var missed = 0;

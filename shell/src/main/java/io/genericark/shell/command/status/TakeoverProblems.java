@@ -51,7 +51,7 @@ record TakeoverProblems(List<ProblemRow> rows, List<ProblemRow> expected, Exit e
                 rows.isEmpty() ? Exit.OK : fails ? Exit.FAILED : Exit.DEGRADED);
     }
 
-    /** Routine work passes through these warnings. */
+    /** Whether an outage warning is so recent that it may be routine work, which passes through such warnings. */
     private static boolean hasJustBegun(Problem problem, ClusterSnapshot snapshot) {
         if (problem.kind() != Problem.Kind.OUTAGE || problem.severity() != Severity.WARNING) {
             return false;
@@ -60,7 +60,7 @@ record TakeoverProblems(List<ProblemRow> rows, List<ProblemRow> expected, Exit e
         return snapshot.view().millisSince(since) < UNDER_WAY.toMillis();
     }
 
-    /** The worse of its own exit code and this one. */
+    /** The worse of the exit code for these problems and the other one. */
     Exit worsen(Exit other) {
         return other == Exit.OK || exit == Exit.FAILED ? exit : other;
     }

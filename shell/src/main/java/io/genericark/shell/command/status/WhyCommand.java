@@ -58,7 +58,10 @@ public final class WhyCommand extends Subcommand implements Callable<Integer> {
         return isNumber(subject) ? explain(subject) : ofCluster(new Tag(subject));
     }
 
-    /** A number as ark prints it needs no node. Otherwise a name of the cluster comes first, if the node answers. */
+    /**
+     * Whether a word means a message number. One as ark prints it needs no node; otherwise a name of the cluster comes
+     * first, if the node answers.
+     */
     private boolean isNumber(String word) {
         if (!mayBeNumber(word)) {
             return false;

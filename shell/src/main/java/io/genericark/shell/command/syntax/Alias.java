@@ -59,7 +59,7 @@ public record Alias(List<String> released, List<String> shown) {
         return alias.isPresent() ? alias.get().replaceIn(line) : line;
     }
 
-    /** The words that name the command come first. */
+    /** The line without its options and their values, so that the words that name the command come first. */
     public static List<String> withoutOptions(List<String> line) {
         var words = new ArrayList<String>();
         for (int at : positions(line)) {

@@ -49,7 +49,10 @@ final class FenceAgentSettings {
         }
     }
 
-    /** An agent with {@code port_as_ip} talks to a device that has only one machine. */
+    /**
+     * The parameters that can name a machine. They include the address for an agent with {@code port_as_ip}, whose device
+     * has only one machine.
+     */
     private static Stream<String> machineParameters(AdminReply.Kit kit) {
         var hasOneMachine =
                 kit.parameters().stream().anyMatch(each -> each.name().equals("port_as_ip"));

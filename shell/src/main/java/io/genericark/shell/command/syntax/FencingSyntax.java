@@ -78,7 +78,7 @@ public final class FencingSyntax {
         return pairs;
     }
 
-    /** An empty value removes the parameter. */
+    /** Applies the given values to the parameters. An empty value removes its parameter. */
     private static void change(SortedMap<String, String> parameters, SortedMap<String, String> given) {
         given.forEach((name, value) -> {
             if (value.isEmpty()) {
@@ -95,7 +95,7 @@ public final class FencingSyntax {
         }
     }
 
-    /** A node that cannot be shut down would be noticed only when it is lost. */
+    /** Fails if a required parameter is missing for some node. Otherwise that would be noticed only when the node is lost. */
     private static void requireComplete(AdminReply.Kit kit, FencingSettings settings, ClusterState state) {
         for (var node : state.nodes().values()) {
             var given = settings.parametersFor(node.id()).keySet();

@@ -17,7 +17,7 @@ public final class FutureTime {
 
     private FutureTime() {}
 
-    /** A time without an offset is in the zone of {@code now}. A time of day means its next occurrence. */
+    /** Parses a time within the next year. Without an offset it is in the zone of {@code now}; a time of day means its next occurrence. */
     public static OffsetDateTime parse(String text, ZonedDateTime now) {
         var time = read(text.strip(), now);
         if (!time.toInstant().isAfter(now.toInstant())

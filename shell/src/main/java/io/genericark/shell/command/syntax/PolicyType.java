@@ -70,7 +70,7 @@ public record PolicyType<V>(
                 Durations::text);
     }
 
-    /** {@code off} is stored as 0. */
+    /** A duration, or {@code off}, which is stored as 0. */
     static PolicyType<Long> durationOrOff(long leastMillis, String sample) {
         return new PolicyType<>(
                 OFF + "|" + sample,
@@ -99,7 +99,7 @@ public record PolicyType<V>(
                 String::valueOf);
     }
 
-    /** {@code off} is stored as 0. */
+    /** A number of restarts, or {@code off}, which is stored as 0. */
     static PolicyType<Integer> restartsOrOff(int most, String sample) {
         return new PolicyType<>(
                 OFF + "|" + sample,

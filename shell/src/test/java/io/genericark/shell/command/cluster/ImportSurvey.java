@@ -115,7 +115,7 @@ final class ImportSurvey {
         return commands;
     }
 
-    /** With only one node up, Pacemaker has to run there whatever this cluster runs. */
+    /** Checks that, with only one node up, Pacemaker runs there whatever this cluster runs. */
     private void compare(String name, String xml, Set<String> nodes, ClusterState applied) throws InterruptedException {
         var primitives = Pattern.compile("<primitive [^>]*?\\bid=[\"']([^\"']+)")
                 .matcher(xml)

@@ -54,12 +54,12 @@ final class SimulatedPacemaker {
         return ids.keySet();
     }
 
-    /** The node is cleanly down, and runs nothing. */
+    /** Marks a node as cleanly down, so that it runs nothing. */
     void stop(String node) {
         state(node, "in_ccm", "false", "crmd", "offline", "join", "down", "expected", "down");
     }
 
-    /** The node has the attributes that agents set while the network works and the data is current. */
+    /** Marks a node as online, with the attributes that agents set while the network works and the data is current. */
     void start(String node) {
         var state = state(node, "in_ccm", "true", "crmd", "online", "join", "member", "expected", "member");
         var set = add(

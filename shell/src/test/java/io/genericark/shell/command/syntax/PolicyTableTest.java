@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PolicyTableTest {
-    /** By reflection, so that a setting that is added later cannot be forgotten. */
+    /** Finds the settings by reflection, so that one that is added later cannot be forgotten. */
     @Test
     void everyStoredSettingComesBackFromItsText() throws ReflectiveOperationException {
         for (var group : PolicyTable.GROUPS) {

@@ -25,7 +25,7 @@ final class NodeLinks implements Links {
         this.limit = limit;
     }
 
-    /** One at a time: anyone can try to log in, and must not use up the connections of the node. */
+    /** Asks the node for a token's user. It asks one at a time: anyone can try to log in, and must not use up the node's connections. */
     @Override
     public synchronized Optional<PageUser> redeem(String token) {
         if (token.length() > LONGEST_TOKEN) {
@@ -51,7 +51,7 @@ final class NodeLinks implements Links {
         return Message.of("Each link works once, within an hour. Next, on the node: ark ui --link");
     }
 
-    /** A user who was removed from a group keeps its rights no longer than this. */
+    /** Limits a session, so that a user who was removed from a group keeps its rights no longer than this. */
     @Override
     public Duration longestSession() {
         return Duration.ofHours(12);

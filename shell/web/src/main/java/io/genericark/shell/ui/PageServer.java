@@ -100,7 +100,10 @@ public final class PageServer implements AutoCloseable {
         }
     }
 
-    /** Tunnels to several nodes end at the same host, and may have the same port at their other end. */
+    /**
+     * A suffix for the session cookie's name. Tunnels to several nodes end at the same host, and may have the same port at
+     * their other end.
+     */
     private static String randomSuffix() {
         return Integer.toHexString(ThreadLocalRandom.current().nextInt());
     }
@@ -114,7 +117,7 @@ public final class PageServer implements AutoCloseable {
                 + server.getAddress().getPort() + "/");
     }
 
-    /** The token is in the fragment, which no proxy logs and no preview of a link spends. */
+    /** The login link. The token is in the fragment, which no proxy logs and no preview of a link uses up. */
     public static URI link(URI page, String token) {
         return URI.create(page + "#" + token);
     }
@@ -274,7 +277,7 @@ public final class PageServer implements AutoCloseable {
                 .orElse("");
     }
 
-    /** All lines, unless the page names a level. */
+    /** The lowest log level that the request asks for; without one, all lines are wanted. */
     private static Level level(HttpExchange exchange) {
         return Stream.of(Level.values())
                 .filter(each -> each.name().equalsIgnoreCase(query(exchange, "level")))

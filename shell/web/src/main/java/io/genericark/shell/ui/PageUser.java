@@ -21,12 +21,12 @@ public record PageUser(String name, Permission role, Permission limit, Supplier<
         return access.get();
     }
 
-    /** The node decides this itself; the page only spares the user the attempt. */
+    /** What the page offers this user. The node enforces permissions itself; the page only spares the user the attempt. */
     Permission permission() {
         return limit.lesser(atNode());
     }
 
-    /** Reading the routes of VIPs does, also for a page that changes nothing. */
+    /** Whether the user may run kits, which reading the routes of VIPs does, also on a page that changes nothing. */
     boolean mayRunKits() {
         return atNode().includes(Permission.OPERATE);
     }

@@ -48,7 +48,7 @@ final class PrintedLinks implements Links {
         return Message.of("Each link works once, within an hour. Next: open the newest link that ark ui has printed");
     }
 
-    /** The session ends with the command. */
+    /** No limit, because the session ends with the command. */
     @Override
     public Duration longestSession() {
         return ChronoUnit.FOREVER.getDuration();

@@ -14,7 +14,7 @@ record SameOrigin(String scheme, Set<String> names) {
         return host != null && names.contains(host.toLowerCase(Locale.ROOT).replaceFirst(":[0-9]{1,5}$", ""));
     }
 
-    /** Browsers leave out the origin only when a page reads from its own. */
+    /** Whether a request comes from this page. Browsers leave out the origin only when a page reads from its own. */
     boolean isOwnOrigin(String method, String host, @Nullable String origin) {
         return origin == null ? method.equals("GET") : origin.equalsIgnoreCase(scheme + "://" + host);
     }

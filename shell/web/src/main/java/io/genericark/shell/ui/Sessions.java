@@ -14,7 +14,7 @@ final class Sessions {
     private static final Duration IDLE = Duration.ofHours(12);
     private static final int SECRET_BYTES = 24;
 
-    /** A further one ends the oldest of that account. */
+    /** The most sessions of one account. A further one ends the oldest. */
     private static final int PER_ACCOUNT = 64;
 
     /**

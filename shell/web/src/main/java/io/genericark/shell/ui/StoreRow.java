@@ -10,7 +10,7 @@ record StoreRow(State state) {
         ONLINE,
         /** The store has been chosen, but does not vote yet. */
         JOINING,
-        /** A node cannot read or write it, or not quickly enough. */
+        /** A node cannot read or write the store, or not quickly enough. */
         FAILED,
         UNKNOWN
     }

@@ -36,7 +36,7 @@ record Timeline(OperationRow operation, long totalMillis, List<Bar> bars) {
         return new Timeline(row, Math.max(reached, waited + row.tookMillis()), bars);
     }
 
-    /** The first step is a suspicion, but clients have waited since the first missed heartbeat. */
+    /** The bar before a suspicion that is an operation's first step, because clients have waited since the first missed heartbeat. */
     private static Optional<Bar> silence(ClusterEvent first) {
 
         return first.message().is(MessageCode.NODE_SUSPECTED)

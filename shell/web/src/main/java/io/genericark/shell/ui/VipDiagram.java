@@ -82,7 +82,10 @@ record VipDiagram(String tag, long ageMillis, Message problem, List<Row> paths) 
                 verdict.next());
     }
 
-    /** A trace knows only the node that made it. On another node than the owner, it ends at the interface that it found. */
+    /**
+     * The rows for a kit's traces. A trace knows only the node that made it: on another node than the owner, it ends at the
+     * interface that it found.
+     */
     static List<Row> ofTraces(String vip, List<Traceable.Trace> traces, NodeId tracer, NodeId owner) {
         return merged(traces.stream().map(trace -> {
             var isElsewhere = trace.verdict() == Traceable.Verdict.REACHES_ANOTHER
@@ -112,7 +115,7 @@ record VipDiagram(String tag, long ageMillis, Message problem, List<Row> paths) 
         }));
     }
 
-    /** The longest paths first: they have the most to show. */
+    /** Merges the rows that differ only in their sources. The longest paths come first, because they have the most to show. */
     private static List<Row> merged(Stream<Row> rows) {
         var sources = new LinkedHashMap<Row, List<String>>();
         rows.forEach(row -> sources.computeIfAbsent(row.from(List.of()), _ -> new ArrayList<>())

@@ -24,7 +24,7 @@ final class VipObserver {
     private static final String PARAMETER = "vip";
     private static final int MOST = 10;
 
-    /** Paths that were read in one situation say nothing about another. */
+    /** The key under which paths are cached: those that were read in one situation say nothing about another. */
     private record Situation(Tag tag, long epoch, ResourceStatus status) {}
 
     private record Observation(long atMillis, Message problem, List<VipDiagram.Row> paths) {
@@ -42,7 +42,7 @@ final class VipObserver {
         this.time = time;
     }
 
-    /** Does not block. */
+    /** The diagrams of the wanted VIPs, as far as their paths have been read. Does not block. */
     synchronized List<VipDiagram> diagrams(NodeAccess node, ClusterSnapshot snapshot) {
         var current = new HashSet<Situation>();
         var diagrams = new ArrayList<VipDiagram>();

@@ -16,7 +16,7 @@ public final class WithoutSafeguards {
         return apply(state, index, submission, kept, Pass.NARROWED);
     }
 
-    /** The same, with a choice of what is visited. */
+    /** Applies a command with only the kept safeguards, and with a choice of what the pass visits. */
     public static CommandResult apply(
             ClusterState state, long index, Submission submission, Set<Safeguard> kept, Pass pass) {
         return ClusterMachine.apply(state, index, submission, kept, pass);

@@ -64,7 +64,7 @@ final class AccessMapper {
                 CidrBlock.parse(Names.firstOf(entry.cidrBlock(), entry.ipv6CidrBlock())));
     }
 
-    /** EC2 ignores the ports of a rule for all protocols; for ICMP, these fields are no ports. */
+    /** Converts the ports of a rule. EC2 ignores them in a rule for all protocols, and for ICMP these fields are not ports. */
     private static PortRange ports(String name, @Nullable Integer from, @Nullable Integer to) {
         Protocol protocol = switch (name) {
             case "tcp", "6" -> Protocol.TCP;

@@ -50,7 +50,7 @@ public final class AccessObserver {
 
     private record Read(Kind kind, Place place, RegionAccess where) {}
 
-    /** The clients are asked for only where there is something to read. */
+    /** Creates an observer that requests API clients only for places where there is something to read. */
     public AccessObserver(
             Observation seen,
             Function<RegionAccess, Ec2Calls> ec2,
@@ -171,7 +171,7 @@ public final class AccessObserver {
                 && end.state() == Attachment.State.AVAILABLE;
     }
 
-    /** The SDK has no paginator for this call. */
+    /** Reads the Direct Connect associations of a gateway, page by page, because the SDK has no paginator for this call. */
     private List<DirectConnectAssociation> associations(RegionAccess where, TgwId tgw) throws KitException {
         AwsCall call = AwsCall.read(
                 "directconnect:DescribeDirectConnectGatewayAssociations",

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Independent calls to one place, made concurrently in one round trip. For one thread. */
 final class CallBatch {
 
-    /** Below EC2's burst of 100 reading calls of a kind. */
+    /** The most concurrent calls: below EC2's burst of 100 reading calls of a kind. */
     private static final int WIDTH = 64;
 
     private final List<Reply<?>> replies = new ArrayList<>();

@@ -31,7 +31,7 @@ final class Gateways {
     private final Reply<List<TransitGatewayPeeringAttachment>> peerings;
     private final Reply<List<TransitGatewayRouteTable>> tables;
 
-    /** Requests them. */
+    /** Requests the transit gateways of a place and their attachments in this batch. */
     Gateways(CallBatch batch, CallBatch.Need need, RegionAccess where, Ec2Reads ec2) {
         tgws = batch.add("the transit gateways in " + where, need, ec2::transitGateways);
         attachments = batch.add("the attachments in " + where, need, ec2::attachments);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlaceMemory {
 
-    /** Older results are not used. EC2's own answers may be as old. */
+    /** The age from which a result is no longer used. EC2's own answers may be as old. */
     private static final Duration OLDEST = Duration.ofMinutes(5);
 
     private static final int MOST_DOUBLINGS = 4;

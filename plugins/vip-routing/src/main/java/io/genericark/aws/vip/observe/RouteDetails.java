@@ -93,14 +93,17 @@ final class RouteDetails {
                 ofVips.getOrDefault(id, List.of()).stream());
     }
 
-    /** EC2 does not promise to return the route of a prefix list once for each entry. */
+    /** The prefix lists whose routes came without their entries: EC2 does not promise to return such a route once for each entry. */
     private Stream<String> listsWithoutEntries(String table) {
         return routes(table).stream()
                 .filter(route -> route.destinationCidrBlock() == null)
                 .flatMap(route -> Stream.ofNullable(route.prefixListId()));
     }
 
-    /** A static route of a VIP beats any list. A list that is dropped still counts, because it may isolate the node. */
+    /**
+     * The prefix lists that may decide where a VIP goes. A static route of a VIP beats any list; a list that is dropped
+     * still counts, because it may isolate the node.
+     */
     private Stream<String> decisiveLists(String table) {
         List<TransitGatewayRoute> routes = routes(table);
         Set<CidrBlock> routed = routes.stream()
@@ -177,7 +180,7 @@ final class RouteDetails {
         private final Map<String, Reply<R>> replies = new HashMap<>();
         private final Set<String> requested = new HashSet<>();
 
-        /** Error messages use the noun, followed by the id. */
+        /** @param noun what the objects are called in error messages, where the id follows it */
         Lookup(String noun, Call<R> call) {
             this.noun = noun;
             this.call = call;

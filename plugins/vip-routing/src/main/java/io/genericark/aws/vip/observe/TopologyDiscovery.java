@@ -52,13 +52,13 @@ final class TopologyDiscovery {
         /** Read nothing, and use this earlier result. */
         record Nothing(Result before) implements Scope {}
 
-        /** Everything, but in the background: the place is known to be slow. */
+        /** Read everything, but in the background: the place is known to be slow. */
         record Background() implements Scope {}
 
         /** Read only the place's routes and interfaces; the rest comes from this earlier result. */
         record Routes(Contents before) implements Scope {}
 
-        /** Everything. The time for which the place has been silent already counts towards its grace period. */
+        /** Read everything. The time for which the place has already been silent counts towards its grace period. */
         record Everything(Duration silent) implements Scope {}
     }
 
@@ -119,7 +119,7 @@ final class TopologyDiscovery {
         }
     }
 
-    /** The own place is the first to be waited for, but the last to be asked: it is the nearest. */
+    /** Starts reading all regions. The node's own region is waited for first, but asked last, because it is the nearest. */
     private synchronized void begin() {
         request.regions().stream()
                 .filter(region -> !region.equals(request.home()))
@@ -127,7 +127,7 @@ final class TopologyDiscovery {
         start(request.home());
     }
 
-    /** Reading one place may find others, so their number is final only when none is open. */
+    /** The next read to wait for; null when none is open. Reading one place may find others, so only then is the discovery over. */
     private synchronized @Nullable Visit next() {
         over = open.isEmpty();
         return open.peekFirst();
@@ -263,7 +263,10 @@ final class TopologyDiscovery {
         return earlier.isPresent() ? earlier.get() : unanswered(where);
     }
 
-    /** Slow gateways do not hold up this node's own VPC. They too are read in the background, for a repair. */
+    /**
+     * Completes the read of this node's own place for a repair. Slow gateways do not hold up its own VPC: they too are read
+     * in the background.
+     */
     private Result completed(RegionAccess own, Result fresh) {
         if (!(fresh instanceof Contents contents) || contents.isComplete()) {
             return fresh;

@@ -191,7 +191,10 @@ record TopologyMapper(String region, Map<String, List<CidrBlock>> entries) {
         return List.copyOf(byId.values());
     }
 
-    /** A peering with anything but a transit gateway, such as a core network of Cloud WAN, is not followed. */
+    /**
+     * Whether an attachment is not followed any further. That includes a peering with anything but a transit gateway, such
+     * as a core network of Cloud WAN.
+     */
     private static boolean isEnd(TransitGatewayAttachment it) {
         String type = String.valueOf(it.resourceTypeAsString());
         boolean followed = type.equals("vpc")

@@ -181,7 +181,10 @@ public final class TopologyObserver {
         return seen.with(attachments.named(seen.topology(), request.vips()));
     }
 
-    /** A node in a shared subnet can write nothing without the role of the VPC's owner, so a failure of that role that may pass is waited for. */
+    /**
+     * The failure to read this node's own VPC, if it may pass. It is waited for, because a node in a shared subnet can
+     * write nothing without the role of the VPC's owner.
+     */
     private static Optional<KitException> failureOfOwnVpc(Observation seen) {
         TopologyIndex index = new TopologyIndex(seen.topology());
         return seen.own()

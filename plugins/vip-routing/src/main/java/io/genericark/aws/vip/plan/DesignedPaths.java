@@ -126,7 +126,10 @@ final class DesignedPaths {
         return unknown ? End.UNKNOWN : End.NOWHERE;
     }
 
-    /** A route whose peering was deleted may look like a blackhole on purpose. EC2 lists that peering for a while. */
+    /**
+     * Why a path ends at a gateway's route. A route whose peering was deleted may look like a blackhole on purpose; EC2
+     * lists that peering for a while.
+     */
     private End end(TgwId tgw, TgwRoute route, CidrBlock to) {
         if (route.drops()) {
             boolean deleted = route.destination().prefix(to) >= nodeVpcPrefix(to)
@@ -151,7 +154,10 @@ final class DesignedPaths {
                 .orElse(0);
     }
 
-    /** A default route out of AWS says nothing about the node. A more specific one may lead through a firewall on premises. */
+    /**
+     * Whether it is known where an attachment leads. A default route out of AWS says nothing about the node; a more
+     * specific one may lead through a firewall on premises.
+     */
     private boolean isKnown(TgwId from, Attachment attachment, int prefix) {
         return switch (attachment) {
             case Attachment.ToVpc to -> index.vpc(to.vpc()).isPresent();

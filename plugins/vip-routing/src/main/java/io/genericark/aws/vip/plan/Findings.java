@@ -84,7 +84,7 @@ final class Findings {
         }
     }
 
-    /** A blackhole for the VIP in an isolated table is what the network's design asks for. */
+    /** Whether an isolated table has a blackhole for the VIP, which is what the network's design asks for. */
     private boolean isDroppedByDesign(TableId id) {
         return plan.rules().isIsolated(id)
                 && plan.index().tgwTable(id).stream()
@@ -202,7 +202,10 @@ final class Findings {
                 .reduce(table, (_, later) -> later);
     }
 
-    /** A table that serves only peerings and the owner's VPC is idle while no other table sends it the VIP. */
+    /**
+     * Whether packets to the VIP reach a table. One that serves only peerings and the owner's VPC is idle while no other
+     * table sends it the VIP.
+     */
     private boolean getsPackets(TableId id) {
         TopologyIndex index = plan.index();
         Optional<TgwTable> table = index.tgwTable(id);

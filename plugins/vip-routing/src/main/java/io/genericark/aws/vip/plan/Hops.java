@@ -212,7 +212,7 @@ final class Hops {
                 : Optional.empty();
     }
 
-    /** A packet may arrive in any of the attachment's subnets. */
+    /** The tables of an attachment's subnets, in any of which a packet may arrive; empty unless all are known. */
     private Optional<List<TableId>> entered(ToVpc to) {
         List<TableId> tables = to.subnets().stream()
                 .flatMap(subnet -> index.tableOf(subnet).stream())

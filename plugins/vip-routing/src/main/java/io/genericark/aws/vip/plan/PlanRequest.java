@@ -11,11 +11,7 @@ import java.util.List;
  * @param owner the interface of the active node
  */
 public record PlanRequest(List<CidrBlock> vips, EniId owner, Scope scope) {
-    /**
-     * Copies.
-     *
-     * @throws IllegalArgumentException when one is not a single address
-     */
+    /** @throws IllegalArgumentException when a VIP is not a single address */
     public PlanRequest {
         vips = List.copyOf(vips);
         vips.stream().filter(vip -> !vip.isAddress()).findFirst().ifPresent(vip -> {

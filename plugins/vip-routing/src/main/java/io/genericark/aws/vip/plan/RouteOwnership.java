@@ -38,7 +38,7 @@ final class RouteOwnership {
 
     private final List<Eni> deletedNodes;
 
-    /** A prefix list is moved if it has no other entries than {@code movable}. */
+    /** @param movable the route of a prefix list is moved only if the list has no other entries than these */
     RouteOwnership(TopologyIndex index, CidrBlock vip, List<CidrBlock> movable) {
         this(index, vip, movable, deletedNodes(index, vip));
     }

@@ -163,7 +163,7 @@ final class RoutePlanner {
                 .thenComparingInt(this::distance));
     }
 
-    /** A packet may take any of these targets, so all must reach the node. */
+    /** The choice that uses all these targets. A packet may take any of them, so it is empty unless all reach the node. */
     private Optional<RouteChoice> together(TableId table, List<NextHop> all, Basis basis) {
         Set<TableId> next = new LinkedHashSet<>();
         List<Set<String>> firewalls = new ArrayList<>();
@@ -189,7 +189,7 @@ final class RoutePlanner {
         return common;
     }
 
-    /** A packet that has entered the node's VPC must stay there, not go on to another gateway. */
+    /** Whether a table leads on to the node. A packet that has entered the node's VPC must stay there, not go on to another gateway. */
     private boolean leadsOn(TableId table) {
         RouteChoice choice = choices.get(table);
         return choice != null

@@ -28,7 +28,7 @@ final class RoutingRules {
     private final boolean inspected;
     private final boolean flat;
 
-    /** A new route could admit a network whose isolation was not read. */
+    /** Whether parts of the network's isolation were not read, so that a new route could admit a network unnoticed. */
     private final boolean hasUnreadSegments;
 
     RoutingRules(TopologyIndex index, Eni owner, CidrBlock vip, Scope scope) {
@@ -68,7 +68,7 @@ final class RoutingRules {
         return !isNamed(table) && isolation.barrier(table).isPresent();
     }
 
-    /** A table that the operator has listed may route the VIP although it is isolated. */
+    /** Whether the operator has listed the table, which may then route the VIP although it is isolated. */
     boolean isNamed(TableId table) {
         return scope.include().contains(table);
     }
@@ -117,7 +117,7 @@ final class RoutingRules {
                 .anyMatch(this::isEgress);
     }
 
-    /** A NAT gateway there would carry the packets of every segment to the VIP. */
+    /** Whether a table serves only egress VPCs, where a NAT gateway would carry the packets of every segment to the VIP. */
     boolean servesOnlyEgress(TableId id) {
         List<AttachmentId> served = index.routeTable(id)
                 .map(table -> index.attachmentsOf(table.vpc()).stream()

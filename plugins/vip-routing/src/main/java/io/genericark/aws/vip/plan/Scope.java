@@ -40,7 +40,6 @@ public record Scope(
         CREATE
     }
 
-    /** Copies, sorted. */
     public Scope {
         regions = Collections.unmodifiableSet(new TreeSet<>(regions));
         include = Collections.unmodifiableSet(new TreeSet<>(include));

@@ -216,7 +216,7 @@ final class VipPlan {
         return index.placeOf(table).filter(place -> scope.has(table, place)).isPresent();
     }
 
-    /** A gateway's table cannot have a route to a transit gateway, and gets no new route. */
+    /** Whether the plan may write a table. A gateway's table cannot have a route to a transit gateway, and gets no new route. */
     boolean isWritable(TableId id) {
         if (!isInScope(id)) {
             return false;

@@ -85,7 +85,7 @@ final class TopologyModule extends SimpleModule {
         }
     }
 
-    /** Passes their messages about invalid values on unchanged. */
+    /** Parses a value with the given function, and passes its message about an invalid value on unchanged. */
     private static <T> T parsed(JsonParser from, Function<String, T> read) {
         String text = from.getString();
         try {

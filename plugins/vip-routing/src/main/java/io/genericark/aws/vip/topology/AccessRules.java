@@ -49,7 +49,6 @@ public record AccessRules(
     /** Rules of one kind that could not be read in a place, and why, as a clause. */
     public record Unread(Kind kind, Place place, String reason) {}
 
-    /** Sorts by id. */
     public AccessRules {
         securityGroups = securityGroups.stream()
                 .sorted(Comparator.comparing(SecurityGroup::id))

@@ -44,7 +44,6 @@ public sealed interface Attachment {
             this(id, tgw, vpc, subnets, state, Optional.empty(), Optional.empty());
         }
 
-        /** Copies, the subnets in the order of their ids. */
         public ToVpc {
             subnets = subnets.stream().sorted().toList();
         }

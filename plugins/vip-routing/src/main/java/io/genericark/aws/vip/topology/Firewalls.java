@@ -68,7 +68,7 @@ public final class Firewalls {
                         .isPresent());
     }
 
-    /** An endpoint is in the zone that uses it, in a subnet whose table has no route to a firewall. */
+    /** Infers an endpoint's subnet, if only one fits: it is in the zone that uses it, and its table has no route to a firewall. */
     private Optional<Subnet> onlyPossibleSubnet(Target endpoint, VpcId vpc) {
         List<String> zones = index.tablesOf(vpc).stream()
                 .filter(table ->

@@ -13,7 +13,7 @@ public record NetworkAcl(String id, Place place, List<SubnetId> subnets, List<En
     /** The highest number that an entry can be given. */
     public static final int LAST_NUMBER = 32_766;
 
-    /** Seen from the subnet. */
+    /** The direction of a packet, seen from the subnet. */
     public enum Direction {
         /** Entries match the source address. */
         INBOUND,
@@ -30,7 +30,7 @@ public record NetworkAcl(String id, Place place, List<SubnetId> subnets, List<En
     /** One entry; its ports are those of the packet's destination. */
     public record Entry(Direction direction, int number, Action action, PortRange ports, CidrBlock block) {}
 
-    /** Copies, the entries in the order in which they apply. */
+    /** Sorts the subnets by id, and the entries into the order in which they apply. */
     public NetworkAcl {
         subnets = subnets.stream().sorted().toList();
         entries = entries.stream()

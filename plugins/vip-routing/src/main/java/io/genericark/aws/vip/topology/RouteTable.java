@@ -19,7 +19,6 @@ public record RouteTable(TableId id, Place place, VpcId vpc, Use use, List<Subne
         GATEWAY
     }
 
-    /** Copies, the subnets in the order of their ids. */
     public RouteTable {
         subnets = subnets.stream().sorted().toList();
         routes = List.copyOf(routes);

@@ -20,7 +20,7 @@ public sealed interface Target {
         return text.startsWith("tgw-") ? new Tgw(new TgwId(text)) : new Other(text);
     }
 
-    /** Into the VPC itself. */
+    /** The route leads into the VPC itself. */
     record Local() implements Target {
         private static final String TEXT = "local";
 

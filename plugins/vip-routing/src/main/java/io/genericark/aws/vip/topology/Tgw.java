@@ -11,7 +11,6 @@ import java.util.Optional;
  */
 public record Tgw(TgwId id, Place place, Optional<List<AttachmentId>> withPolicyTable) {
 
-    /** Copies, the attachments in the order of their ids. */
     public Tgw {
         withPolicyTable =
                 withPolicyTable.map(all -> all.stream().sorted().toList()).filter(all -> !all.isEmpty());

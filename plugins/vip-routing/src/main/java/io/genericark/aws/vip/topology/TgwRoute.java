@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  *     attachment was deleted
  */
 public record TgwRoute(Destination destination, List<AttachmentId> attachments, RouteState state, Origin origin) {
-    /** Copies, the attachments in the order of their ids. EC2 calls the route of a prefix list propagated, but a user has made it. */
+    /** Makes the route of a prefix list static: EC2 calls it propagated, but a user has made it. */
     public TgwRoute {
         if (destination instanceof Destination.PrefixList) {
             origin = Origin.STATIC;

@@ -19,7 +19,6 @@ public record TgwTable(
     /** The most routes that EC2 returns for one search. */
     private static final int MOST_ROUTES = 1000;
 
-    /** Copies, the attachments in the order of their ids. */
     public TgwTable {
         associations = associations.stream().sorted().toList();
         propagations = propagations.stream().sorted().toList();

@@ -28,7 +28,6 @@ public record Topology(
         List<Attachment> attachments,
         List<TgwTable> tgwTables) {
 
-    /** Sorts by id. */
     public Topology {
         read = read.stream().sorted().toList();
         unread = unread.stream()

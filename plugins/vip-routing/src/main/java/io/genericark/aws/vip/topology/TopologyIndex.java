@@ -164,7 +164,10 @@ public final class TopologyIndex {
                 .findFirst();
     }
 
-    /** Associations tell whose id is whose. Without any, the peering carries no packets. */
+    /**
+     * Whether this id of a peering with two ids belongs to the other gateway. Associations tell which is whose; without
+     * any, the peering carries no packets.
+     */
     private boolean isOfOtherSide(Peering peering, TgwId tgw) {
         return twin(peering)
                 .filter(twin -> association(tgw, twin.id()).isPresent()
@@ -215,7 +218,7 @@ public final class TopologyIndex {
                                 && association(id, it.id()).isEmpty());
     }
 
-    /** Whether that is so for any gateway. */
+    /** Whether an attachment of any gateway may be associated with a table that could not be read. */
     public boolean mayLackTables() {
         return tgws.keySet().stream().anyMatch(this::mayLackTables);
     }

@@ -10,7 +10,6 @@ import java.util.List;
  * @param blocks IPv4 and IPv6
  */
 public record Vpc(VpcId id, Place place, List<CidrBlock> blocks, List<Subnet> subnets) {
-    /** Copies, the subnets in the order of their ids. */
     public Vpc {
         blocks = List.copyOf(blocks);
         subnets = subnets.stream().sorted(Comparator.comparing(Subnet::id)).toList();

@@ -10,7 +10,6 @@ public final class Dot {
 
     private Dot() {}
 
-    /** The directed graph. */
     public static String of(Picture picture) {
         StringBuilder text = new StringBuilder(
                 "digraph vip {\n  rankdir=LR;\n  label=" + quoted(picture.title()) + ";\n  node [shape=box];\n");

@@ -10,7 +10,6 @@ public final class Mermaid {
 
     private Mermaid() {}
 
-    /** The flowchart. */
     public static String of(Picture picture) {
         StringBuilder text = new StringBuilder("---\ntitle: " + quoted(picture.title()) + "\n---\nflowchart LR\n");
         picture.byRegion().forEach((region, nodes) -> text.append(group(region, nodes)));

@@ -60,7 +60,10 @@ record MissingRoutes(TopologyIndex index) {
                 .toList();
     }
 
-    /** Direct Connect and Connect have propagated routes only. If the table gets theirs already, the other side has to announce more. */
+    /**
+     * The fix that routes a destination to an exit. Direct Connect and Connect have propagated routes only: if the table
+     * gets theirs already, the other side has to announce more.
+     */
     private Optional<Fix.Route> to(Attachment exit, TgwTable table, CidrBlock destination) {
         NextHop to = new NextHop.ToAttachment(exit.id());
         if (exit instanceof Attachment.End end && end.kind() != Attachment.Kind.VPN) {

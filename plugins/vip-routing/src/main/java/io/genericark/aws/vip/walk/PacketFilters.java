@@ -174,7 +174,10 @@ final class PacketFilters {
                         owner.place().region(), groups.getFirst().id(), flow)));
     }
 
-    /** A reference to a group works within one region. Only the groups of the nodes' VPCs are known. */
+    /**
+     * Whether clients of a source may be in a security group. A reference to a group works within one region, and only the
+     * groups of the nodes' VPCs are known.
+     */
     private boolean mayHaveMembersIn(Source source, String group) {
         if (!(source instanceof Source.InVpc clients)
                 || !clients.place().region().equals(owner.place().region())) {

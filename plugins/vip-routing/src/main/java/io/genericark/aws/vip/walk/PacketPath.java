@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record PacketPath(Source source, Direction direction, List<Hop> hops, Verdict verdict, Optional<TableId> wrong) {
 
-    /** The direction. */
+    /** Whether a path is that of requests or of replies. */
     public enum Direction {
         TO_VIP,
         BACK

@@ -100,7 +100,7 @@ final class PacketPaths {
         return hops.stream().findFirst().flatMap(hop -> isolation.barrier(hop.table()));
     }
 
-    /** Requests that arrive are not ok if their source is isolated from the owner's own address. */
+    /** Marks requests that arrive as exposed if their source is isolated from the owner's own address. */
     private Ended exposure(Ended end) {
         Verdict verdict = end.verdict();
         return barrier(end.hops())
@@ -159,7 +159,10 @@ final class PacketPaths {
         return isMisrouted(end) ? Optional.empty() : Optional.of(end.inspection());
     }
 
-    /** An instance is known to be an appliance if the owner's own address passes it, too. */
+    /**
+     * The next fix for a path: a missing route, or else the source/dest check of an appliance, which is an instance that
+     * the owner's own address passes too.
+     */
     private Optional<Fix> nextFix(Ended end, List<Fix> made) {
         MissingRoutes missing = new MissingRoutes(fixes.with(made));
         return wrong(end)
@@ -180,7 +183,7 @@ final class PacketPaths {
                 : Optional.empty();
     }
 
-    /** A reply is routed to the first address of each block; the worst result counts. */
+    /** The return path to a source. A reply is routed to the first address of each block; the worst result counts. */
     private PacketPath back(Source.InVpc source, Requests requests) {
         List<PacketPath> ways = new ArrayList<>();
         for (SubnetId subnet : source.subnets()) {
@@ -226,7 +229,10 @@ final class PacketPaths {
             this.goal = goal;
         }
 
-        /** Where there are segments, a route back to clients whose requests do not arrive could only end their isolation. */
+        /**
+         * The path of the replies, with its fixes. Where there are segments, a route back to clients whose requests do not
+         * arrive could only end their isolation.
+         */
         PacketPath path() {
             Ended end = walk(index);
             boolean isolated = barrier(requests.path().hops()).isPresent();
@@ -271,7 +277,7 @@ final class PacketPaths {
                     .findFirst();
         }
 
-        /** Names the route. There is no command for it if it overrides one to a firewall. */
+        /** Adds a missing route to a verdict. Its command is left out if the route would override one to a firewall. */
         private Verdict withRoute(Verdict verdict, Fix.Route route) {
             Verdict named = verdict.explained(route.table() + " needs a route for the VIP to " + route.to()
                     + ", where it sends the node's own address");

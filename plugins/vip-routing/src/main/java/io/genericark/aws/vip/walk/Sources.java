@@ -154,7 +154,7 @@ final class Sources {
         return networks;
     }
 
-    /** A default route does not tell where clients are. */
+    /** The client networks behind an attachment. A default route does not tell where clients are, and is ignored. */
     private List<Source> behind(Attachment.End attachment, List<CidrBlock> blocks) {
         List<Source> known = blocks.stream()
                 .filter(block -> block.prefix() > 0)

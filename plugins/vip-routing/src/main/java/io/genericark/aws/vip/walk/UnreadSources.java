@@ -75,7 +75,10 @@ record UnreadSources(TopologyIndex index, CidrBlock vip) {
                 : "the parameter regions does not list " + place.region();
     }
 
-    /** A default route does not tell where clients are, and a route to a firewall names the addresses of others. */
+    /**
+     * The clients behind an attachment that cannot be followed. A default route does not tell where they are, and a route
+     * to a firewall names the addresses of others.
+     */
     private Source source(AttachmentId attachment, Tgw tgw, String resource, String why) {
         boolean isFirewall = index.attachment(attachment)
                 .filter(new Firewalls(index)::areBehind)

@@ -65,7 +65,7 @@ public final class WalkJson {
         }
     }
 
-    /** The document. */
+    /** The walk as a JSON document. */
     public static String of(ReachabilityCheck walk) {
         return MAPPER.writeValueAsString(new Document(
                 FORMAT,

@@ -14,7 +14,7 @@ import java.util.Optional;
 /** The intended destination of a packet, and the verdict if it ends in a VPC, at an interface or outside AWS. */
 sealed interface WalkTarget {
 
-    /** The packet takes a VPC's local route. */
+    /** The verdict for a packet that takes a VPC's local route. */
     default Verdict kept(VpcId vpc) {
         return new Verdict(Kind.REACHES_ANOTHER, "reaches " + vpc + ", which also has the client's addresses");
     }

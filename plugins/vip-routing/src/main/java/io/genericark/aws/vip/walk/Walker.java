@@ -186,7 +186,7 @@ final class Walker {
                                 + ", which is not a node's interface; where it goes from there is not known"));
     }
 
-    /** Goes on at the gateway. If that makes a loop, the packet has probably left another way. */
+    /** Follows a packet that an attachment returns to the gateway. If that makes a loop, the packet has probably left another way. */
     private Ended returned(TgwId tgw, Attachment by, Trail trail, String condition) {
         Ended ended = arrive(tgw, by.id(), Optional.empty(), trail);
         return ended.verdict().kind() == Kind.LOOP

@@ -80,7 +80,10 @@ record ChangeLines(ClusterSnapshot snapshot) {
         return Line.of("resource start", tag).waiting();
     }
 
-    /** A resource stops with all that needs it, so those that need nothing stop a hierarchy. */
+    /**
+     * The lines that stop a resource or its hierarchy. A resource stops with all that needs it, so stopping those that need
+     * nothing stops the hierarchy.
+     */
     private List<Line> stop(Tag tag, Scope scope) {
         return scope == Scope.RESOURCE
                 ? List.of(stop(tag))
