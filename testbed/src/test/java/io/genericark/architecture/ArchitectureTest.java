@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
@@ -70,6 +71,13 @@ class ArchitectureTest {
             "shell.view.WhyView", // to find the name of a node among values
             "store.s3.S3Problems"); // those of S3
 
+    /** The fields of the core that a question may write, because no answer depends on them. */
+    private static final Set<String> DECIDE_NOTHING = Set.of(
+            ROOT + "core.rules.ClusterTransaction.newest", // caches
+            ROOT + "core.rules.ClusterTransaction.eventsInNewest",
+            ROOT + "core.PersistentMap$Node.totals",
+            ROOT + "core.node.NodeStep.awaitedNanos"); // when to ask again
+
     @Test
     void theCoreHasValuesAndFunctionsOnly() {
         holds(classes()
@@ -124,6 +132,33 @@ class ArchitectureTest {
                         "java.util.HashMap", "java.util.HashSet", "java.util.IdentityHashMap", "java.util.WeakHashMap"))
                 .because("the order of a hash table may differ from one JVM to the next, and with it the decision:"
                         + " use sorted collections"));
+    }
+
+    /**
+     * Whoever reorders a condition, or repeats one for a log line, must not change a decision by that. So a method that
+     * acts and returns whether it did says so in its name, like {@code maybeCommit} or {@code tryLock}.
+     */
+    @Test
+    void aQuestionChangesNothingInTheCore() {
+        var core = CLASSES.stream()
+                .filter(c -> within(c, "core") && !c.getName().matches(".*Builder(\\$.*)?"))
+                .toList();
+        var changing = new StateChanges(core, DECIDE_NOTHING).methods();
+
+        assertThat(changing)
+                .extracting(method -> method.getOwner().getSimpleName() + "." + method.getName())
+                .as("changes are found in fields, in collections, and through calls, but not in a trial")
+                .contains("ClusterTransaction.resource", "NodeStep.emit", "PlacementScheduler.settle")
+                .doesNotContain("ColocationConstraints.wouldMakeRoom");
+        assertThat(changing.stream().filter(ArchitectureTest::readsAsAQuestion).map(JavaMethod::getFullName).sorted())
+                .as("these change the state: split them, or begin their names with maybe or try")
+                .isEmpty();
+    }
+
+    private static boolean readsAsAQuestion(JavaMethod method) {
+        return method.getRawReturnType().isEquivalentTo(boolean.class)
+                ? !method.getName().matches("(maybe|try)[A-Z].*")
+                : method.getName().matches("(is|are|was|were|has|can|may|must|should|would|needs)([A-Z].*)?");
     }
 
     /** What each package may use of ours, apart from itself and plugin-api. Maven enforces the arrows between modules. */

@@ -101,8 +101,8 @@ public final class HealthFilter {
         var wait = waitNanos(known.grade());
         if (worst.grade() == known.grade()) {
             quietSinceNanos = nowNanos;
-            var isNews = !worst.check().equals(known.check()) || worst.leaveMillis() != known.leaveMillis();
-            return isNews && nowNanos - seenNanos >= wait ? Optional.of(worst) : Optional.empty();
+            var hasChanged = !worst.check().equals(known.check()) || worst.leaveMillis() != known.leaveMillis();
+            return hasChanged && nowNanos - seenNanos >= wait ? Optional.of(worst) : Optional.empty();
         }
         if (!committed.sick() && isInDoubt(known)) {
             quietSinceNanos = nowNanos;

@@ -56,7 +56,7 @@ final class HistoryStep {
                     .add(position);
         }
         var changes = applied.changes();
-        change = changes.isEmpty() ? null : change(changes);
+        change = changes.isEmpty() ? null : beginChange(changes);
     }
 
     /** The operations of other hierarchies go on as they are. Returns the rest. */
@@ -97,7 +97,7 @@ final class HistoryStep {
         return ofHierarchies.get(position).tags().first();
     }
 
-    private Operation change(List<ClusterEvent> events) {
+    private Operation beginChange(List<ClusterEvent> events) {
         var subject = events.getFirst().subject();
         var route = applied.after().nodes().keySet().stream()
                 .filter(node -> node.value().equals(subject))
@@ -124,7 +124,7 @@ final class HistoryStep {
     }
 
     /** The id of the operator's command, which is no operation of its own then. */
-    OperationId idOfRequest() {
+    OperationId takeIdOfRequest() {
         var request = change;
         change = null;
         return request == null ? nextId() : request.id();

@@ -46,7 +46,7 @@ final class MissedCommands {
                 open.add(
                         known != null
                                 ? known
-                                : begun(
+                                : begin(
                                         NodeOperations.kind(node),
                                         node.id().value(),
                                         new TreeSet<>(),
@@ -62,15 +62,15 @@ final class MissedCommands {
             if (!ServiceOperations.isInDesiredState(state, hierarchy)) {
                 var now = state.placementOf(hierarchy.key());
                 var known = unclaimed.claim(hierarchy);
-                var operation = ServiceOperations.placed(known != null ? known : begun(hierarchy), hierarchy, now);
+                var operation = ServiceOperations.placed(known != null ? known : begin(hierarchy), hierarchy, now);
                 open.add(operation.at(operation.endMillis(), ServiceOperations.result(now)));
             }
         }
     }
 
-    private Operation begun(Hierarchy hierarchy) {
+    private Operation begin(Hierarchy hierarchy) {
         var placement = state.placementOf(hierarchy.key());
-        return begun(
+        return begin(
                 state.anyWanted(hierarchy) ? OperationKind.RESTORE : OperationKind.REMOVE,
                 Hierarchies.wantedName(state, hierarchy).value(),
                 hierarchy.members(),
@@ -79,7 +79,7 @@ final class MissedCommands {
                 placement.sinceMillis());
     }
 
-    private Operation begun(
+    private Operation begin(
             OperationKind kind, String subject, SortedSet<Tag> tags, Route route, Message cause, long sinceMillis) {
         var why = new ClusterEvent(state.index(), sinceMillis, Severity.INFO, subject, cause, "");
         return new Operation(

@@ -37,7 +37,7 @@ final class NodeOperations {
         var asked = changed && step.isRequestAbout(now.id());
         var operation = ongoing == null
                 ? step.begin(
-                        asked ? step.idOfRequest() : step.nextId(),
+                        asked ? step.takeIdOfRequest() : step.nextId(),
                         kind(now),
                         now.id().value(),
                         new TreeSet<>(),

@@ -67,7 +67,7 @@ final class ServiceOperations {
             return;
         }
         var operation = (ongoing == null
-                        ? begun(step, hierarchy, request, before, now)
+                        ? begin(step, hierarchy, request, before, now)
                         : continued(ongoing, before, now).plus(signs(step, before)))
                 .plus(step.events(subjects(hierarchy, before, now)));
         hierarchy.members().forEach(step.failedChecks::remove);
@@ -124,11 +124,11 @@ final class ServiceOperations {
                 : there == ResourceState.OSU || there == ResourceState.OSF;
     }
 
-    private static Operation begun(
+    private static Operation begin(
             HistoryStep step, Hierarchy hierarchy, @Nullable ServiceRequest request, Placement before, Placement now) {
         if (request != null) {
             return step.begin(
-                    step.idOfRequest(),
+                    step.takeIdOfRequest(),
                     request.kind(),
                     request.tag().value(),
                     hierarchy.members(),

@@ -121,7 +121,7 @@ public final class ClusterMachine {
                 submission.command().getClass().getSimpleName(),
                 bug.getClass().getSimpleName());
         if (state.events().stream().noneMatch(e -> e.message().equals(text))) {
-            tx.say(Severity.ERROR, state.cluster(), text);
+            tx.addEvent(Severity.ERROR, state.cluster(), text);
         }
         return new CommandResult(finished(tx, submission), tx.events(), new Rejection(Rejection.Kind.REFUSED, text));
     }
@@ -179,8 +179,8 @@ public final class ClusterMachine {
             case Command.AnswerStore c -> StoreChanges.answer(tx, c);
             case Command.AddStore c -> StoreCommands.add(tx, c);
             case Command.RemoveStore c -> StoreCommands.remove(tx, c);
-            case Command.HasVote c -> StoreCommands.has(tx, c);
-            case Command.GivesVote c -> StoreCommands.givesVote(tx, c);
+            case Command.HasVote c -> StoreCommands.takeVote(tx, c);
+            case Command.GivesVote c -> StoreCommands.returnVote(tx, c);
             case Command.AddNode c -> NodeChanges.add(tx, c);
             case Command.RemoveNode c -> NodeChanges.remove(tx, c);
             case Command.SetAddress c -> NodeChanges.setAddress(tx, c);

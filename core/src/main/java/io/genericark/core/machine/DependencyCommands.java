@@ -166,7 +166,7 @@ final class DependencyCommands {
         var hierarchy = Hierarchies.of(
                 tx.state(), ResourceCommands.known(tx, c.parent()).tag());
         var placement = tx.placement(hierarchy);
-        if (!tx.undepend(new Dependency(c.parent(), c.child()))) {
+        if (!tx.maybeUndepend(new Dependency(c.parent(), c.child()))) {
             throw RejectedException.notFound(
                     "{} does not need {} directly; see: ark resource tree", c.parent(), c.child());
         }

@@ -51,7 +51,7 @@ final class DrillCommands {
         var drill = Drill.requested(tx.index, plan, tx.askedBy, services);
         tx.drills = tx.drills.requested(drill);
         if (plan.isScheduled()) {
-            tx.say(Severity.INFO, plan.tag(), drill.headline());
+            tx.addEvent(Severity.INFO, plan.tag(), drill.headline());
         } else {
             begin(tx, drill);
         }
@@ -80,7 +80,7 @@ final class DrillCommands {
                 DrillChecks.resolved(state, requested.plan()), tx.atMillis, DrillChecks.rtoMillis(state, tag), kits);
         var home = Objects.requireNonNull(state.placementOf(tag).owner());
         tx.drills = tx.drills.with(DrillRun.of(drill, home, DrillChecks.homes(state, drill.plan()), tx.index));
-        tx.say(Severity.INFO, tag, drill.headline());
+        tx.addEvent(Severity.INFO, tag, drill.headline());
     }
 
     static void cancel(ClusterTransaction tx, Command.CancelDrill c) {

@@ -76,7 +76,7 @@ final class DrillProgress {
 
     private void follow(Command command) {
         var state = tx.state();
-        var disturbance = Stream.of(intervention(command), lostNode(state), realFailure(state))
+        var disturbance = Stream.of(absorbIntervention(command), lostNode(state), absorbRealFailure(state))
                 .flatMap(Optional::stream)
                 .findFirst()
                 .or(() -> run.isBetweenCases() ? DrillChecks.unnamed(state, run.drill()) : Optional.empty());
@@ -123,7 +123,7 @@ final class DrillProgress {
     }
 
     /** Takes what an operator has decided about out of the drill. A replicated disk submits {@code OutdateData} by itself. */
-    private Optional<Message> intervention(Command command) {
+    private Optional<Message> absorbIntervention(Command command) {
         var isOwn = command instanceof Command.StartDrill
                 || command instanceof Command.CancelDrill
                 || command instanceof Command.OutdateData;
@@ -174,7 +174,7 @@ final class DrillProgress {
     }
 
     /** A resource that fails although no step has touched it. If that happens at its home, the drill does not bring it back there. */
-    private Optional<Message> realFailure(ClusterState state) {
+    private Optional<Message> absorbRealFailure(ClusterState state) {
         Optional<Message> found = Optional.empty();
         for (var home : run.homes().entrySet()) {
             var key = home.getKey();
@@ -262,7 +262,7 @@ final class DrillProgress {
                 .preparing()
                 .filter(move -> move.kind() == Kind.DRILL)
                 .isPresent()) {
-            PlannedMoves.cancel(tx, Hierarchies.of(state, tag));
+            PlannedMoves.maybeCancel(tx, Hierarchies.of(state, tag));
         }
     }
 
@@ -462,6 +462,6 @@ final class DrillProgress {
             case REFUSED, ABORTED -> Severity.WARNING;
             case SCHEDULED, RUNNING, PASSED, CANCELLED -> Severity.INFO;
         };
-        tx.say(severity, drill.plan().tag(), ended.message());
+        tx.addEvent(severity, drill.plan().tag(), ended.message());
     }
 }

@@ -35,11 +35,11 @@ final class KitCommands {
         tx.kits = tx.kits.with(c.node(), new IncarnationKitReport(c.incarnation(), c.report()));
         // a new node's first report is no change, and no event
         if (before != null) {
-            tellChanges(tx, c.node(), before.report().kits(), c.report().kits());
+            announceChanges(tx, c.node(), before.report().kits(), c.report().kits());
         }
     }
 
-    private static void tellChanges(
+    private static void announceChanges(
             ClusterTransaction tx,
             NodeId node,
             SortedMap<String, KitVersion> before,
@@ -55,7 +55,7 @@ final class KitCommands {
             }
         }
         if (!changes.isEmpty()) {
-            tx.say(missed ? Severity.WARNING : Severity.INFO, node, listed(node, changes));
+            tx.addEvent(missed ? Severity.WARNING : Severity.INFO, node, listed(node, changes));
         }
     }
 

@@ -84,7 +84,7 @@ final class ParameterCommands {
             throw RejectedException.stale("{} has no parameter {}{}", c.tag(), names(c.names()), where);
         }
         set(tx, resource, on == null ? resource.withParameters(after) : withOwn(resource, on, after));
-        tx.say(
+        tx.addEvent(
                 Severity.INFO,
                 c.tag(),
                 Message.of(

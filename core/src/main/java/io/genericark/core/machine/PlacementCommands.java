@@ -50,10 +50,10 @@ final class PlacementCommands {
         tx.info(c.tag(), MessageId.FAILOVER_POLICY_SET, c.tag());
         if (c.policy().rebootAfter() > 0
                 && Reboots.nodes(tx.before, Hierarchies.of(tx.before, c.tag())).size() > 1) {
-            tx.say(Severity.WARNING, c.tag(), Message.of(MessageId.REBOOT_POLICY_IGNORED, c.tag()));
+            tx.addEvent(Severity.WARNING, c.tag(), Message.of(MessageId.REBOOT_POLICY_IGNORED, c.tag()));
         }
         if (c.policy().failedStop() == FailedStop.FENCE && tx.before.fencing() == null) {
-            tx.say(Severity.WARNING, c.tag(), Message.of(MessageId.FAILED_STOP_POLICY_IGNORED, c.tag()));
+            tx.addEvent(Severity.WARNING, c.tag(), Message.of(MessageId.FAILED_STOP_POLICY_IGNORED, c.tag()));
         }
         if (rules.failoverOf(c.tag()).failover() != c.policy().failover()) {
             AutomaticSwitchback.reconfigured(tx, c.tag());

@@ -42,7 +42,7 @@ final class ScheduledSwitchovers {
         if (!hierarchy.isExtendedTo(c.to(), tx.resources)) {
             throw RejectedException.because("{} is not extended to {}", hierarchy.name(), c.to());
         }
-        forget(tx, hierarchy, _ -> true).forEach((tag, replaced) -> sayCancelled(tx, tag, replaced));
+        forget(tx, hierarchy, _ -> true).forEach((tag, replaced) -> announceCancellation(tx, tag, replaced));
         put(
                 tx,
                 c.tag(),
@@ -55,7 +55,7 @@ final class ScheduledSwitchovers {
         ResourceCommands.known(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
         var cancelled = forget(tx, hierarchy, _ -> true);
-        if (!PlannedMoves.cancel(tx, hierarchy) && !BlockedReleases.callOff(tx, hierarchy) && cancelled.isEmpty()) {
+        if (!PlannedMoves.maybeCancel(tx, hierarchy) && !BlockedReleases.maybeCallOff(tx, hierarchy) && cancelled.isEmpty()) {
             var placement = tx.placement(hierarchy);
             if (placement.phase() == Phase.RELEASING
                     && !placement.release().blocked().isEmpty()) {
@@ -68,10 +68,10 @@ final class ScheduledSwitchovers {
             }
             throw RejectedException.stale("no switchover of {} is scheduled", c.tag());
         }
-        cancelled.forEach((tag, switchover) -> sayCancelled(tx, tag, switchover));
+        cancelled.forEach((tag, switchover) -> announceCancellation(tx, tag, switchover));
     }
 
-    private static void sayCancelled(ClusterTransaction tx, Tag tag, ScheduledSwitchover switchover) {
+    private static void announceCancellation(ClusterTransaction tx, Tag tag, ScheduledSwitchover switchover) {
         tx.info(tag, MessageId.SCHEDULED_SWITCHOVER_CANCELLED, tag, switchover.to(), switchover.time());
     }
 

@@ -70,7 +70,7 @@ final class ServiceCommands {
         }
         ReleaseConfirmations.asked(tx, hierarchy);
         if (c.on() == null || c.on().equals(placement.owner())) {
-            BlockedReleases.callOff(tx, hierarchy);
+            BlockedReleases.maybeCallOff(tx, hierarchy);
         }
     }
 
@@ -96,10 +96,10 @@ final class ServiceCommands {
         var placement = tx.placement(hierarchy);
         var requested = placement.preparing().filter(move -> move.kind().isRequest());
         if (requested.isPresent() && c.to().equals(placement.owner())) {
-            PlannedMoves.cancel(tx, hierarchy);
+            PlannedMoves.maybeCancel(tx, hierarchy);
             return;
         }
-        if (c.to().equals(placement.owner()) && BlockedReleases.callOff(tx, hierarchy)) {
+        if (c.to().equals(placement.owner()) && BlockedReleases.maybeCallOff(tx, hierarchy)) {
             return;
         }
         requireCandidate(tx, hierarchy, c.to(), c.overlook());
@@ -131,7 +131,7 @@ final class ServiceCommands {
         }
         ScheduledSwitchovers.forgetFailed(tx, hierarchy);
         ReleaseConfirmations.asked(tx, hierarchy);
-        tx.say(Severity.INFO, c.tag(), Message.of("{}: {}", c.tag(), why));
+        tx.addEvent(Severity.INFO, c.tag(), Message.of("{}: {}", c.tag(), why));
         if (isPrepared) {
             PlannedMoves.request(tx, hierarchy, kind, c.to(), why);
         }
@@ -167,7 +167,7 @@ final class ServiceCommands {
         var why = Message.of("restart on {} requested", owner);
         tx.placement(hierarchy, placement.cleared(owner).releasing(owner, why, tx.atMillis));
         ReleaseConfirmations.asked(tx, hierarchy);
-        tx.say(Severity.INFO, c.tag(), Message.of("{}: {}", c.tag(), why));
+        tx.addEvent(Severity.INFO, c.tag(), Message.of("{}: {}", c.tag(), why));
     }
 
     static void clearFailures(ClusterTransaction tx, Command.ClearFailures c) {

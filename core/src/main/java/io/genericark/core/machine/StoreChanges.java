@@ -39,7 +39,7 @@ final class StoreChanges {
         }
         requireTwoNodes(tx);
         tx.reconfiguration = tx.reconfiguration.withStore(new StoreChange(c.id(), c.address(), new TreeSet<>()));
-        tx.say(Severity.INFO, tx.cluster, Message.of(MessageCode.STORE_CHOSEN, c.address()));
+        tx.addEvent(Severity.INFO, tx.cluster, Message.of(MessageCode.STORE_CHOSEN, c.address()));
     }
 
     /** Requires exactly two voting nodes. Both have to look for the new store, and to confirm that the earlier one no longer votes. */
@@ -80,7 +80,7 @@ final class StoreChanges {
             tx.info(answer.node(), MessageId.STORE_FOUND, answer.node(), pending.address());
         } else {
             tx.reconfiguration = tx.reconfiguration.withStore(null);
-            tx.say(
+            tx.addEvent(
                     Severity.WARNING,
                     tx.cluster,
                     Message.of(
@@ -103,7 +103,7 @@ final class StoreChanges {
                 && pending.foundBy().containsAll(tx.nodes.keySet())
                 && tx.nodes.values().stream().allMatch(n -> n.presence() == MembershipState.JOINED)
                 && VoterChanges.isConfirmed(tx)) {
-            StoreCommands.removed(tx);
+            StoreCommands.dropStore(tx);
         }
     }
 }

@@ -196,20 +196,20 @@ public final class NodeStep {
 
     /** Submits a command, and repeats it after a while until the state shows it. */
     public void ask(Command command) {
-        if (isDue(command.toString())) {
+        if (maybeBeginAttempt(command.toString())) {
             emit(new Effect.Propose(command));
         }
     }
 
     /** Asks for a command only while the guard enforces the lease: until then, what runs here could outlast the lease. */
     public void askGuarded(Command command) {
-        if (isDue("guarded " + command)) {
+        if (maybeBeginAttempt("guarded " + command)) {
             emit(new Effect.ProposeGuarded(command));
         }
     }
 
-    /** True the first time, and again after each retry interval. For requests that are repeated until they take effect. */
-    public boolean isDue(String what) {
+    /** Paces a request that is repeated until it takes effect: records an attempt and returns true, unless the last one was within the retry interval. */
+    public boolean maybeBeginAttempt(String what) {
         var last = asked.get(what);
         if (last != null && !hasReached(last + retryNanos())) {
             return false;
@@ -219,13 +219,13 @@ public final class NodeStep {
         return true;
     }
 
-    /** True when this was first asked at least so long ago; for half as long as requests are remembered, at most. */
+    /** True when this was {@linkplain #maybeRemember remembered} at least so long ago; for half as long as requests are remembered, at most. */
     public boolean isOlder(String what, long nanos) {
-        return !isFirst(what) && !isRecent(what, nanos);
+        return asked.get(what) != null && !isRecent(what, nanos);
     }
 
-    /** True the first time, and again when that is no longer remembered. */
-    public boolean isFirst(String what) {
+    /** Notes that this is the case now and returns true, unless it is still remembered from an earlier step. */
+    public boolean maybeRemember(String what) {
         if (asked.get(what) != null) {
             return false;
         }

@@ -59,10 +59,10 @@ final class PrimaryWatch {
      */
     Optional<PendingReport> checked(Replication asked, Set<NodeId> standbys, PrimaryReport seen, long now) {
         var all = new TreeMap<NodeId, Standby>();
-        standbys.forEach(node -> all.put(node, standby(node, seen, now)));
+        standbys.forEach(node -> all.put(node, observeStandby(node, seen, now)));
         last = seen.with(all);
         checkedNanos = now;
-        var floor = floor(asked);
+        var floor = advanceFloor(asked);
         if (floor == null && !needsReport(asked, now)) {
             return Optional.empty();
         }
@@ -87,7 +87,7 @@ final class PrimaryWatch {
                 || last.standbys().values().stream().anyMatch(s -> s.link() == Standby.Link.CONNECTING);
     }
 
-    private Standby standby(NodeId node, PrimaryReport seen, long now) {
+    private Standby observeStandby(NodeId node, PrimaryReport seen, long now) {
         var current = seen.standby(node);
         var before = last.standby(node);
         if (!current.hasBacklog() || current.applied() != before.applied()) {
@@ -106,7 +106,7 @@ final class PrimaryWatch {
         return new Standby(isExpected ? Standby.Link.CONNECTING : Standby.Link.DISCONNECTED, before.offset());
     }
 
-    private @Nullable Position floor(Replication asked) {
+    private @Nullable Position advanceFloor(Replication asked) {
         var told = asked.acknowledgers();
         var kept = last.acknowledgers().or(told);
         var logged = asked.floor();

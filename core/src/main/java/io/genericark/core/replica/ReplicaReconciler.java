@@ -298,7 +298,7 @@ public final class ReplicaReconciler {
 
     private void unchecked(ClusterState asked, long now) {
         if (watch != null) {
-            watch.failed(asked.replicationOf(tag), now).ifPresent(news -> report(asked, news, now));
+            watch.failed(asked.replicationOf(tag), now).ifPresent(pending -> report(asked, pending, now));
         }
     }
 
@@ -333,13 +333,13 @@ public final class ReplicaReconciler {
         standbys.remove(self);
         report = null;
         var readable = asked.has(Feature.REPLAY_POSITIONS) ? seen : seen.withoutReplay();
-        leading.checked(asked.replicationOf(tag), standbys, readable, now).ifPresent(news -> report(asked, news, now));
+        leading.checked(asked.replicationOf(tag), standbys, readable, now).ifPresent(pending -> report(asked, pending, now));
         succeeded(warning, now + (leading.isUnsettled() ? 2 * SOON_NANOS : LEAD_NANOS));
         promisesTooLittle = seen.acknowledgers().count()
                 < asked.replicationOf(tag).acknowledgers().count();
     }
 
-    private void report(ClusterState asked, PrimaryWatch.PendingReport news, long now) {
+    private void report(ClusterState asked, PrimaryWatch.PendingReport pending, long now) {
         propose(
                 new Command.ReportReplication(
                         self,
@@ -347,8 +347,8 @@ public final class ReplicaReconciler {
                         asked.placementOf(tag).epoch(),
                         tag,
                         asked.replicationOf(tag).version(),
-                        news.report(),
-                        news.floor()),
+                        pending.report(),
+                        pending.floor()),
                 now);
     }
 }

@@ -55,7 +55,7 @@ public final class BlockedReleases {
     }
 
     /** False, and without effect, unless the release {@linkplain #canBeCalledOff can be called off} and something is wanted. */
-    public static boolean callOff(ClusterTransaction tx, Hierarchy hierarchy) {
+    public static boolean maybeCallOff(ClusterTransaction tx, Hierarchy hierarchy) {
         if (!tx.keeps(Safeguard.BLOCKED_RELEASE_RETURNS)
                 || !hierarchy.isAnyWanted(tx.resources)
                 || !canBeCalledOff(tx.state(), hierarchy)) {
@@ -78,6 +78,6 @@ public final class BlockedReleases {
     }
 
     static void callOffAll(ClusterTransaction tx, Predicate<Placement> which) {
-        Hierarchies.withPlacement(tx.state(), which).forEach(hierarchy -> callOff(tx, hierarchy));
+        Hierarchies.withPlacement(tx.state(), which).forEach(hierarchy -> maybeCallOff(tx, hierarchy));
     }
 }

@@ -211,7 +211,7 @@ public final class ClusterTransaction {
     }
 
     /** False when there is no such dependency. */
-    public boolean undepend(Dependency dependency) {
+    public boolean maybeUndepend(Dependency dependency) {
         var all = new TreeSet<>(dependencies);
         var was = all.remove(dependency);
         dependencies = all;
@@ -262,18 +262,18 @@ public final class ClusterTransaction {
     }
 
     public void info(Object subject, MessageId id, @Nullable Object... values) {
-        say(Severity.INFO, subject, Message.of(id, values));
+        addEvent(Severity.INFO, subject, Message.of(id, values));
     }
 
     public void warning(Object subject, MessageId id, @Nullable Object... values) {
-        say(Severity.WARNING, subject, Message.of(id, values));
+        addEvent(Severity.WARNING, subject, Message.of(id, values));
     }
 
     void error(Object subject, MessageId id, @Nullable Object... values) {
-        say(Severity.ERROR, subject, Message.of(id, values));
+        addEvent(Severity.ERROR, subject, Message.of(id, values));
     }
 
-    public void say(Severity severity, Object subject, Message message) {
+    public void addEvent(Severity severity, Object subject, Message message) {
         var kept = has(Feature.STATE_LIMITS) ? StoredText.shortened(message, ReportLimits.LONGEST_TEXT) : message;
         events.add(new ClusterEvent(index, atMillis, severity, subject.toString(), kept, askedBy));
     }

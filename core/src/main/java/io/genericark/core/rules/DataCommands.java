@@ -123,7 +123,7 @@ public final class DataCommands {
             var was = before.copies().get(node);
             var problem = after.problem(tag, node, owner);
             if (problem != null && (was == null || was.state() != copy.state())) {
-                tx.say(Severity.WARNING, tag, Message.of("{}. Next: ark data", problem));
+                tx.addEvent(Severity.WARNING, tag, Message.of("{}. Next: ark data", problem));
             } else if (problem == null && was != null && !before.isCurrentOn(node)) {
                 tx.info(tag, MessageId.COPY_CURRENT_AGAIN, tag, node);
             }

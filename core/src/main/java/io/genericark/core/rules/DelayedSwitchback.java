@@ -16,13 +16,13 @@ import java.util.Set;
 final class DelayedSwitchback {
     private DelayedSwitchback() {}
 
-    /** The node to move back to now; empty when the hierarchy stays for the time being. */
-    static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, Set<NodeId> skipped) {
+    /** Starts or continues the delay. Returns the node to move back to once it is over; empty while the hierarchy stays. */
+    static Optional<NodeId> countDown(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, Set<NodeId> skipped) {
         var better = AutomaticSwitchback.target(tx, hierarchy, owner, skipped);
         var delay = tx.policies.rules().failoverOf(hierarchy.name()).switchbackDelayMillis();
         return delay == 0
                 ? better
-                : better.filter(node -> isHealthy(tx, hierarchy, node) && hasWaited(tx, hierarchy, node, delay));
+                : better.filter(node -> isHealthy(tx, hierarchy, node) && maybeEndDelay(tx, hierarchy, node, delay));
     }
 
     private static boolean isHealthy(ClusterTransaction tx, Hierarchy hierarchy, NodeId id) {
@@ -38,7 +38,7 @@ final class DelayedSwitchback {
         return problem.severity() == Severity.ERROR;
     }
 
-    private static boolean hasWaited(ClusterTransaction tx, Hierarchy hierarchy, NodeId node, long millis) {
+    private static boolean maybeEndDelay(ClusterTransaction tx, Hierarchy hierarchy, NodeId node, long millis) {
         var move = tx.placement(hierarchy).move();
         if (move != null
                 && move.kind() == PlannedMove.Kind.SWITCHBACK

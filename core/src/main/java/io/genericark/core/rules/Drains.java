@@ -45,11 +45,11 @@ public final class Drains {
         var before = tx.before.nodes().get(owner.id());
         var isTyped = before == null || before.mode() != NodeMode.STANDBY || before.drain() != owner.drain();
         var move = tx.placement(hierarchy).move();
-        var goesOn = move != null
+        var isUnderWay = move != null
                 && move.kind() == PlannedMove.Kind.STANDBY
                 && (move.isPreparing() || move.since() == tx.index)
                 && Maintenance.isOfResource(tx.before, hierarchy);
-        return !isTyped && !goesOn;
+        return !isTyped && !isUnderWay;
     }
 
     /** Where the hierarchy can go now without stranding anything. While it is down, no node is asked, so none that has refused is chosen. */

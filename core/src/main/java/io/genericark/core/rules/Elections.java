@@ -139,12 +139,8 @@ public final class Elections {
         };
     }
 
-    /**
-     * Begins, judges or ends the elections of a hierarchy without an owner.
-     *
-     * @return whether its placement has to wait for an answer
-     */
-    static boolean isAwaited(ClusterTransaction tx, Hierarchy hierarchy) {
+    /** Begins, judges or ends the elections of a hierarchy without an owner. */
+    static void advance(ClusterTransaction tx, Hierarchy hierarchy) {
         var tags = replicated(tx, hierarchy);
         var isWanted = !tags.isEmpty() && hierarchy.isAnyWanted(tx.resources);
         for (var tag : tags) {
@@ -153,18 +149,19 @@ public final class Elections {
             tx.replication(tag, replication.withElection(isWanted ? election.refusing(new TreeMap<>()) : null));
         }
         if (!isWanted || !tags.stream().allMatch(tag -> isAnswered(tx, tag))) {
-            return isWanted;
+            return;
         }
         tags.forEach(tag -> refuse(tx, tag, unsafe(tx, hierarchy, tag)));
         tags.forEach(tag -> refuse(tx, tag, secondBest(tx, hierarchy, tag)));
-        if (tags.stream()
-                .anyMatch(tag -> isPending(tx, tag) && able(tx, hierarchy, tag).isEmpty())) {
-            return true;
-        }
-        if (tags.stream().anyMatch(tag -> isNews(tx, tag))) {
+        if (!isAwaited(tx, hierarchy) && tags.stream().anyMatch(tag -> haveRefusalsChanged(tx, tag))) {
             tx.asked.add(hierarchy.key());
         }
-        return false;
+    }
+
+    /** Whether the placement of a wanted hierarchy has to wait for an answer. Its elections must have {@linkplain #advance begun}. */
+    static boolean isAwaited(ClusterTransaction tx, Hierarchy hierarchy) {
+        return replicated(tx, hierarchy).stream()
+                .anyMatch(tag -> !isAnswered(tx, tag) || (isPending(tx, tag) && able(tx, hierarchy, tag).isEmpty()));
     }
 
     private static List<Tag> replicated(ClusterTransaction tx, Hierarchy hierarchy) {
@@ -216,7 +213,7 @@ public final class Elections {
                         each -> isRunning(tx, each.getKey()) && each.getValue().kind() == PositionAnswer.Kind.PENDING);
     }
 
-    private static boolean isNews(ClusterTransaction tx, Tag tag) {
+    private static boolean haveRefusalsChanged(ClusterTransaction tx, Tag tag) {
         var before = tx.before.replicationOf(tag).election();
         return before == null || !before.refusals().equals(election(tx, tag).refusals());
     }

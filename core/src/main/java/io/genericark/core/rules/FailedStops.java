@@ -54,7 +54,7 @@ public final class FailedStops {
     }
 
     /** True from the moment when it has only blocked hierarchies left, until it is off. */
-    public static boolean callForFencing(ClusterState state, NodeId id) {
+    public static boolean isFencingDue(ClusterState state, NodeId id) {
         return isPending(state, id) && remaining(state, id).isEmpty();
     }
 
@@ -115,7 +115,7 @@ public final class FailedStops {
         }
         for (var owner : tx.nodes.keySet()) {
             if (isPending(tx.state(), owner) && !isPending(tx.before, owner)) {
-                tx.say(Severity.WARNING, owner, announcement(owner));
+                tx.addEvent(Severity.WARNING, owner, announcement(owner));
             }
         }
     }

@@ -131,7 +131,7 @@ public final class FailoverLimits {
     }
 
     /** Says what the cluster would do without the policy. */
-    static void sayWaiting(ClusterTransaction tx, Hierarchy hierarchy, Message obstacles, NodeId to) {
+    static void announceWait(ClusterTransaction tx, Hierarchy hierarchy, Message obstacles, NodeId to) {
         if (FailoverQuestions.isOpen(tx.state(), hierarchy)) {
             FailoverQuestions.ask(tx, hierarchy, obstacles, to);
             return;

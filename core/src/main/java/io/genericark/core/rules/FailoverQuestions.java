@@ -58,8 +58,8 @@ public final class FailoverQuestions {
         answer(tx, hierarchy, c.answer(), Message.of("by an operator"));
     }
 
-    /** Counts the time for an answer. True when it has just ended with the approval of the failover. */
-    static boolean isApprovedByDefault(ClusterTransaction tx, Hierarchy hierarchy) {
+    /** Counts down the time for an answer, and then gives the default answer of the policy. True if that has just approved the failover. */
+    static boolean maybeApproveByDefault(ClusterTransaction tx, Hierarchy hierarchy) {
         var state = tx.state();
         var policy = FailoverLimits.policy(state, hierarchy);
         var home = FailoverLimits.home(state, hierarchy);
@@ -89,11 +89,11 @@ public final class FailoverQuestions {
                         .isEmpty()) {
                     tx.placement(hierarchy, p -> p.withFailedOn(new TreeMap<>()));
                 }
-                tx.say(Severity.INFO, name, Message.of("failover of {} approved {}", name, why));
+                tx.addEvent(Severity.INFO, name, Message.of("failover of {} approved {}", name, why));
             }
             case REJECT -> {
                 tx.policies = tx.policies.rejecting(hierarchy.members());
-                tx.say(
+                tx.addEvent(
                         Severity.INFO,
                         name,
                         Message.of(

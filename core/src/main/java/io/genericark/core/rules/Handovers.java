@@ -47,7 +47,7 @@ public final class Handovers {
             case HEALTHY, RECOVERING -> Severity.INFO;
             case ANNOUNCED, SICK -> Severity.WARNING;
         };
-        tx.say(severity, c.node(), c.verdict().about(c.node()));
+        tx.addEvent(severity, c.node(), c.verdict().about(c.node()));
     }
 
     /** The nodes to which the hierarchy may be handed over now, the best one first. */

@@ -60,7 +60,7 @@ public final class Membership {
         PreflightCommands.forget(tx, join.node());
         tx.placements =
                 tx.placements.mapped(p -> p.failedOn().containsKey(join.node()) ? clearedByJoin(p, join.node()) : p);
-        tx.say(
+        tx.addEvent(
                 Severity.INFO,
                 join.node(),
                 join.left().isEmpty()
@@ -79,7 +79,7 @@ public final class Membership {
         var node = current(tx, leave.node(), leave.incarnation());
         var why = Message.of(MessageCode.NODE_STOPPING, leave.node());
         tx.node(node.with(MembershipState.LEAVING, why, tx.atMillis));
-        tx.say(Severity.INFO, leave.node(), why);
+        tx.addEvent(Severity.INFO, leave.node(), why);
     }
 
     public static void leave(ClusterTransaction tx, Command.Leave leave) {
@@ -92,7 +92,7 @@ public final class Membership {
         tx.node(node.with(MembershipState.LEFT, why, tx.atMillis).withProblems(List.of()));
         tx.forgetStatuses(leave.node());
         PreflightCommands.forget(tx, leave.node());
-        tx.say(Severity.INFO, leave.node(), why);
+        tx.addEvent(Severity.INFO, leave.node(), why);
     }
 
     public static void suspect(ClusterTransaction tx, Command.Suspect s) {
@@ -104,7 +104,7 @@ public final class Membership {
                 s.targetIncarnation(),
                 s.number(),
                 Suspicion.Verdict.SUSPECTED);
-        tx.say(
+        tx.addEvent(
                 Severity.WARNING,
                 s.target(),
                 Message.of(MessageCode.NODE_SUSPECTED, s.target(), s.author(), tx.timing.promiseNanos() / 1_000_000));
@@ -172,7 +172,7 @@ public final class Membership {
         var known = known(tx, c.node());
         if (!known.presence().mayAct()
                 && known.incarnation() == c.incarnation()
-                && UnprotectedServices.confirmOff(tx, c)) {
+                && UnprotectedServices.maybeConfirmOff(tx, c)) {
             tx.node(known.withLeftovers(new TreeMap<>()));
             PendingReleases.released(tx, c.node());
             return;
@@ -193,7 +193,7 @@ public final class Membership {
             requireVote(tx, node);
         }
         tx.surelyOff.add(c.node());
-        UnprotectedServices.confirmOff(tx, c);
+        UnprotectedServices.maybeConfirmOff(tx, c);
         tx.node(node.withLeftovers(new TreeMap<>()));
         lose(tx, tx.node(c.node()), Message.of("{} confirmed that it does not run", c.by()));
     }
@@ -283,7 +283,7 @@ public final class Membership {
         tx.forgetStatuses(node.id());
         tx.votersConfirmed.remove(node.id());
         tx.nodes.replaceAll((id, n) -> n.withoutSuspicionsOf(node.id()));
-        tx.say(Severity.ERROR, node.id(), Message.of(MessageCode.NODE_LOST, node.id(), why));
+        tx.addEvent(Severity.ERROR, node.id(), Message.of(MessageCode.NODE_LOST, node.id(), why));
     }
 
     /** Accepted from a node that is lost or has not joined, too: its problems may be what keeps it from joining. */
@@ -299,7 +299,7 @@ public final class Membership {
         for (var problem : withoutNotes(tx, c.problems())) {
             if (node.problems().stream().noneMatch(problem::isAbout)) {
                 var severity = problem.severity() == Severity.ERROR ? Severity.ERROR : Severity.WARNING;
-                tx.say(severity, c.node(), Message.of(MessageId.NODE_PROBLEM, c.node(), problem.message()));
+                tx.addEvent(severity, c.node(), Message.of(MessageId.NODE_PROBLEM, c.node(), problem.message()));
             }
         }
         for (var problem : withoutNotes(tx, node.problems())) {

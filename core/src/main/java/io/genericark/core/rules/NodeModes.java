@@ -52,8 +52,8 @@ public final class NodeModes {
             throw RejectedException.stale("{} is {} already", id, Message.of("in maintenance"));
         }
         tx.node(node.with(NodeMode.STANDBY, NodeMode.MAINTENANCE));
-        tx.say(Severity.INFO, id, Message.of(MessageCode.NODE_MODE_CHANGED, id, both));
-        UnprotectedServices.tellQuorum(tx, id);
+        tx.addEvent(Severity.INFO, id, Message.of(MessageCode.NODE_MODE_CHANGED, id, both));
+        UnprotectedServices.warnAboutQuorum(tx, id);
     }
 
     public static void end(ClusterTransaction tx, Command.EndMode c) {
@@ -64,7 +64,7 @@ public final class NodeModes {
             change(tx, node, node.afterStandby(), NodeMode.ONLINE);
         } else if (c.mode() == NodeMode.MAINTENANCE && node.afterStandby() == c.mode()) {
             tx.node(node.with(node.mode(), NodeMode.ONLINE));
-            tx.say(Severity.INFO, c.node(), stays(node));
+            tx.addEvent(Severity.INFO, c.node(), stays(node));
         } else {
             throw RejectedException.stale("{}", stays(node));
         }
@@ -81,13 +81,13 @@ public final class NodeModes {
     private static void change(ClusterTransaction tx, ClusterNode node, NodeMode next, NodeMode afterStandby) {
         var id = node.id();
         tx.node(node.with(next, afterStandby));
-        tx.say(Severity.INFO, id, Message.of(MessageCode.NODE_MODE_CHANGED, id, words(tx, id, next)));
+        tx.addEvent(Severity.INFO, id, Message.of(MessageCode.NODE_MODE_CHANGED, id, words(tx, id, next)));
         if (next == NodeMode.MAINTENANCE) {
-            UnprotectedServices.tellQuorum(tx, id);
+            UnprotectedServices.warnAboutQuorum(tx, id);
         }
         if (node.mode() == NodeMode.MAINTENANCE) {
             Maintenance.ended(tx, id);
-            UnprotectedServices.tellRest(tx, id);
+            UnprotectedServices.warnStillUnprotected(tx, id);
         }
         if (node.mode() == NodeMode.STANDBY) {
             BlockedReleases.callOffAll(tx, placement -> id.equals(placement.owner()));

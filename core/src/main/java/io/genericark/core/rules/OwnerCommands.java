@@ -49,7 +49,7 @@ public final class OwnerCommands {
         var isSaidOfService = completesStart ? c.tag().equals(name) : completesRelease(tx, hierarchy, c);
         var isRepetition = isSaidOfService && c.note().isEmpty() && tx.has(Feature.SINGLE_STATE_EVENT);
         if (!isRepetition && (!isStillUnknown || before.state() != c.state())) {
-            say(tx, c);
+            announceState(tx, c);
         }
         if (c.state().inService()) {
             LastOwners.inService(tx, c.tag(), c.node(), c.tracking());
@@ -69,7 +69,7 @@ public final class OwnerCommands {
                 .allMatch(tag -> state.statusOf(tag, c.node()).state() == ResourceState.OSU);
     }
 
-    private static void say(ClusterTransaction tx, Command.Report c) {
+    private static void announceState(ClusterTransaction tx, Command.Report c) {
         var severity = switch (c.state()) {
             case OSF -> Severity.ERROR;
             case ISU, ILLSTATE -> Severity.WARNING;
@@ -83,7 +83,7 @@ public final class OwnerCommands {
             case OSF -> Message.of(MessageId.RESOURCE_FAILED, c.tag(), c.node());
             case ILLSTATE -> Message.of(MessageId.RESOURCE_STATE_UNKNOWN, c.tag(), c.node());
         };
-        tx.say(severity, c.tag(), c.note().isEmpty() ? state : Message.of("{}: {}", state, c.note()));
+        tx.addEvent(severity, c.tag(), c.note().isEmpty() ? state : Message.of("{}: {}", state, c.note()));
     }
 
     /** True when everything of the hierarchy that is wanted is in service on this node. */
@@ -136,7 +136,7 @@ public final class OwnerCommands {
                 MessageCode.GIVEN_UP, c.action().word(), c.tag(), c.node(), Message.unstructured(c.reason()));
         tx.status(c.tag(), c.node(), ResourceState.OSF, c.reason());
         tx.placement(hierarchy, p -> p.failedOn(c.node(), why).releasing(null, why, tx.atMillis));
-        tx.say(Severity.ERROR, c.tag(), why);
+        tx.addEvent(Severity.ERROR, c.tag(), why);
     }
 
     /** True when a node has given a hierarchy up because of a quickCheck, by its entry in {@code Placement.failedOn}. */
@@ -145,7 +145,7 @@ public final class OwnerCommands {
     }
 
     public static void released(ClusterTransaction tx, Command.Released c) {
-        if (UnprotectedServices.released(tx, c)) {
+        if (UnprotectedServices.maybeRecordRelease(tx, c)) {
             return;
         }
         var hierarchy = owned(tx, c.tag(), c.node(), c.incarnation(), c.epoch());

@@ -144,28 +144,28 @@ public final class PlacementScheduler {
             }
             var keeper = returns || Maintenance.includes(tx, hierarchy, owner.id()) ? owner.id() : null;
             release(tx, hierarchy, keeper, Message.of("the cluster was stopped"));
-        } else if (!PlannedMoves.settle(tx, hierarchy) && !moves(tx, hierarchy, owner)) {
+        } else if (!PlannedMoves.maybeAdvanceRequest(tx, hierarchy) && !maybeMove(tx, hierarchy, owner)) {
             PlannedMoves.forget(tx, hierarchy);
         }
     }
 
-    /** Whether there is a reason to move the hierarchy, which this acts on. */
-    private static boolean moves(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {
+    /** Acts on the most urgent reason to move the hierarchy, so the order of the calls is their priority. Like each of them, it returns true if its reason holds, also while the move is being prepared or pauses after a refusal. */
+    private static boolean maybeMove(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {
         if (owner.presence() == MembershipState.LEAVING) {
             stopWith(tx, hierarchy, owner.id());
             return true;
         }
         if (owner.mode() == NodeMode.STANDBY) {
-            return !Drains.waitsForMaintenance(tx, hierarchy, owner) && drains(tx, hierarchy, owner);
+            return !Drains.waitsForMaintenance(tx, hierarchy, owner) && maybeDrain(tx, hierarchy, owner);
         }
         return !Maintenance.includes(tx, hierarchy, owner.id())
-                && (makesWay(tx, hierarchy, owner.id())
-                        || leavesBeforeFencing(tx, hierarchy, owner.id())
-                        || handsOver(tx, hierarchy, owner)
-                        || switchesBack(tx, hierarchy, owner.id()));
+                && (maybeMakeWay(tx, hierarchy, owner.id())
+                        || maybeLeaveBeforeFencing(tx, hierarchy, owner.id())
+                        || maybeHandOver(tx, hierarchy, owner)
+                        || maybeSwitchBack(tx, hierarchy, owner.id()));
     }
 
-    private static boolean drains(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {
+    private static boolean maybeDrain(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {
         FailoverLimits.requested(tx, hierarchy);
         var why = Message.of("{} is drained", owner.id());
         if (!Drains.isSafe(tx, owner)) {
@@ -174,9 +174,9 @@ public final class PlacementScheduler {
         }
         var target = Drains.target(tx, hierarchy, Kind.STANDBY);
         if (target.isEmpty()) {
-            return (!Maintenance.includes(tx, hierarchy, owner.id()) && makesWay(tx, hierarchy, owner.id()))
+            return (!Maintenance.includes(tx, hierarchy, owner.id()) && maybeMakeWay(tx, hierarchy, owner.id()))
                     || PlannedMoves.isRefusedWhileDown(tx, hierarchy)
-                    || PlannedMoves.isRefused(tx, hierarchy, Kind.STANDBY);
+                    || PlannedMoves.maybeSuspend(tx, hierarchy, Kind.STANDBY);
         }
         releaseWhenConfirmed(tx, hierarchy, Kind.STANDBY, target.get(), why);
         return true;
@@ -185,9 +185,11 @@ public final class PlacementScheduler {
     /** Unless a better node was passed over, the release names no target: what is released together may have to be spread over several. */
     private static void releaseWhenConfirmed(
             ClusterTransaction tx, Hierarchy hierarchy, Kind kind, NodeId to, Message why) {
-        if (PlannedMoves.isConfirmed(tx, hierarchy, kind, to, why)) {
+        if (PlannedMoves.isConfirmed(tx, hierarchy, kind, to)) {
             var isBest = best(tx, hierarchy, tx.placement(hierarchy)).equals(Optional.of(to));
             release(tx, hierarchy, isBest ? null : to, why);
+        } else {
+            PlannedMoves.prepare(tx, hierarchy, kind, to, why);
         }
     }
 
@@ -202,22 +204,22 @@ public final class PlacementScheduler {
             releaseWhenConfirmed(tx, hierarchy, kind, target.get(), why);
         } else if (ColocationConstraints.followsOnNode(tx.state(), hierarchy, owner)) {
             PlannedMoves.forget(tx, hierarchy);
-        } else if (kind == Kind.STOP || !PlannedMoves.isRefused(tx, hierarchy, kind)) {
+        } else if (kind == Kind.STOP || !PlannedMoves.maybeSuspend(tx, hierarchy, kind)) {
             release(tx, hierarchy, null, why);
         }
     }
 
-    private static boolean leavesBeforeFencing(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+    private static boolean maybeLeaveBeforeFencing(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
         if (!FailedStops.isPending(tx.state(), owner)) {
             return false;
         }
         var target = Drains.target(tx, hierarchy, Kind.HANDOVER);
         target.ifPresent(to ->
                 releaseWhenConfirmed(tx, hierarchy, Kind.HANDOVER, to, Message.of("{} is to be shut down", owner)));
-        return target.isPresent() || PlannedMoves.isRefused(tx, hierarchy, Kind.HANDOVER);
+        return target.isPresent() || PlannedMoves.maybeSuspend(tx, hierarchy, Kind.HANDOVER);
     }
 
-    private static boolean handsOver(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {
+    private static boolean maybeHandOver(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {
         var targets = Handovers.targets(tx, hierarchy, owner);
         var skipped = PlannedMoves.skipped(tx, hierarchy, Kind.HANDOVER);
         var to = targets.stream()
@@ -225,37 +227,41 @@ public final class PlacementScheduler {
                 .findFirst()
                 .orElse(null);
         if (to == null) {
-            return !targets.isEmpty() && PlannedMoves.isRefused(tx, hierarchy, Kind.HANDOVER);
+            return !targets.isEmpty() && PlannedMoves.maybeSuspend(tx, hierarchy, Kind.HANDOVER);
         }
         var why = Message.of(
                 "handover to {}, because {}", to, owner.health().verdict().about(owner.id()));
-        if (PlannedMoves.isConfirmed(tx, hierarchy, Kind.HANDOVER, to, why)) {
+        if (PlannedMoves.isConfirmed(tx, hierarchy, Kind.HANDOVER, to)) {
             Handovers.begin(tx, hierarchy, owner, to);
             release(tx, hierarchy, to, why);
+        } else {
+            PlannedMoves.prepare(tx, hierarchy, Kind.HANDOVER, to, why);
         }
         return true;
     }
 
-    private static boolean switchesBack(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+    private static boolean maybeSwitchBack(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
         if (!AutomaticSwitchback.isEnabled(tx, hierarchy) || PlannedMoves.wouldBeUnprepared(tx, hierarchy)) {
             return false;
         }
         var skipped = PlannedMoves.skipped(tx, hierarchy, Kind.SWITCHBACK);
-        var to = DelayedSwitchback.target(tx, hierarchy, owner, skipped).orElse(null);
+        var to = DelayedSwitchback.countDown(tx, hierarchy, owner, skipped).orElse(null);
         if (to == null) {
             return AutomaticSwitchback.target(tx, hierarchy, owner, Set.of())
                             .filter(skipped::contains)
                             .isPresent()
-                    && PlannedMoves.isRefused(tx, hierarchy, Kind.SWITCHBACK);
+                    && PlannedMoves.maybeSuspend(tx, hierarchy, Kind.SWITCHBACK);
         }
         var why = Message.of("switchback to {}, which has the better priority", to);
-        if (PlannedMoves.isConfirmed(tx, hierarchy, Kind.SWITCHBACK, to, why)) {
+        if (PlannedMoves.isConfirmed(tx, hierarchy, Kind.SWITCHBACK, to)) {
             release(tx, hierarchy, to, why);
+        } else {
+            PlannedMoves.prepare(tx, hierarchy, Kind.SWITCHBACK, to, why);
         }
         return true;
     }
 
-    private static boolean makesWay(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+    private static boolean maybeMakeWay(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
         if (tx.policies.rules().colocations().isEmpty()) {
             return false;
         }
@@ -302,9 +308,11 @@ public final class PlacementScheduler {
 
     private static void placeWhereWanted(ClusterTransaction tx, Hierarchy hierarchy) {
         var placement = tx.placement(hierarchy);
-        if (placement.phase() != Phase.OUT
-                || Elections.isAwaited(tx, hierarchy)
-                || !hierarchy.isAnyWanted(tx.resources)) {
+        if (placement.phase() != Phase.OUT) {
+            return;
+        }
+        Elections.advance(tx, hierarchy);
+        if (!hierarchy.isAnyWanted(tx.resources) || Elections.isAwaited(tx, hierarchy)) {
             return;
         }
         var state = tx.state();
@@ -317,10 +325,10 @@ public final class PlacementScheduler {
                         .or(() -> Drains.formerOwner(tx, hierarchy))
                         .orElse(null);
         if (target == null) {
-            if (FailoverQuestions.isApprovedByDefault(tx, hierarchy)) {
+            if (FailoverQuestions.maybeApproveByDefault(tx, hierarchy)) {
                 placeWhereWanted(tx, hierarchy);
             } else {
-                sayNowhere(tx, hierarchy, placement);
+                announceOutage(tx, hierarchy, placement);
             }
             return;
         }
@@ -399,7 +407,7 @@ public final class PlacementScheduler {
         return Message.joined(reasons);
     }
 
-    private static void sayNowhere(ClusterTransaction tx, Hierarchy hierarchy, Placement placement) {
+    private static void announceOutage(ClusterTransaction tx, Hierarchy hierarchy, Placement placement) {
         var before = tx.before.placements().getOrDefault(hierarchy.key(), Placement.NONE);
         var newlyOut = before.phase() != Phase.OUT || !tx.before.anyWanted(hierarchy);
         var onRequest = FailoverLimits.onRequest(tx.state(), hierarchy);
@@ -419,7 +427,7 @@ public final class PlacementScheduler {
         }
         var obstacles = obstacles(tx.state(), hierarchy, placement);
         if (onRequest.isPresent()) {
-            FailoverLimits.sayWaiting(tx, hierarchy, obstacles, onRequest.get());
+            FailoverLimits.announceWait(tx, hierarchy, obstacles, onRequest.get());
             return;
         }
         var remedy = Maintenance.next(tx.state(), hierarchy);

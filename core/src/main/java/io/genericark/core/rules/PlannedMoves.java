@@ -86,7 +86,7 @@ public final class PlannedMoves {
     }
 
     /** Ends a requested move that has stopped nothing yet, or dismisses its refusal. False if there is none. */
-    public static boolean cancel(ClusterTransaction tx, Hierarchy hierarchy) {
+    public static boolean maybeCancel(ClusterTransaction tx, Hierarchy hierarchy) {
         var move = tx.placement(hierarchy).move();
         if (move == null || !move.kind().isRequest()) {
             return false;
@@ -150,7 +150,7 @@ public final class PlannedMoves {
     }
 
     /** Takes a requested move further. True while it keeps the scheduler from moving the hierarchy in another way. */
-    static boolean settle(ClusterTransaction tx, Hierarchy hierarchy) {
+    static boolean maybeAdvanceRequest(ClusterTransaction tx, Hierarchy hierarchy) {
         var move = tx.placement(hierarchy).preparing().orElse(null);
         if (move == null) {
             return false;
@@ -232,20 +232,25 @@ public final class PlannedMoves {
                 .filter(move -> move.kind() == kind || (!move.isPreparing() && move.since() == tx.index));
     }
 
-    /** The scheduler wants this move. True when the hierarchy may be released for it; otherwise it is being prepared. */
-    static boolean isConfirmed(ClusterTransaction tx, Hierarchy hierarchy, Kind kind, NodeId to, Message cause) {
-        if (!applies(tx, hierarchy)) {
-            return true;
-        }
-        var move = tx.placement(hierarchy).preparing().filter(m -> m.kind() == kind && m.to().equals(to));
-        if (move.isEmpty()) {
-            begin(tx, hierarchy, kind, to, cause);
-        }
-        return move.filter(m -> m.awaited().isEmpty()).isPresent();
+    /** Whether the hierarchy may be released for this move: all nodes have confirmed it, or it needs no preparation. */
+    static boolean isConfirmed(ClusterTransaction tx, Hierarchy hierarchy, Kind kind, NodeId to) {
+        return !applies(tx, hierarchy)
+                || preparing(tx, hierarchy, kind, to).filter(move -> move.awaited().isEmpty()).isPresent();
     }
 
-    /** The scheduler has no target left for this move. True if that is because of a refusal, which is kept until the next attempt. */
-    static boolean isRefused(ClusterTransaction tx, Hierarchy hierarchy, Kind kind) {
+    /** Begins the preparation of a move that the scheduler wants, unless it is under way. */
+    static void prepare(ClusterTransaction tx, Hierarchy hierarchy, Kind kind, NodeId to, Message cause) {
+        if (preparing(tx, hierarchy, kind, to).isEmpty()) {
+            begin(tx, hierarchy, kind, to, cause);
+        }
+    }
+
+    private static Optional<PlannedMove> preparing(ClusterTransaction tx, Hierarchy hierarchy, Kind kind, NodeId to) {
+        return tx.placement(hierarchy).preparing().filter(move -> move.kind() == kind && move.to().equals(to));
+    }
+
+    /** Suspends a move that has no target left, until its next attempt. False, and without effect, unless a refusal is the reason. */
+    static boolean maybeSuspend(ClusterTransaction tx, Hierarchy hierarchy, Kind kind) {
         var move = continued(tx, hierarchy, kind)
                 .filter(m ->
                         applies(tx, hierarchy) && m.refusals().keySet().stream().anyMatch(id -> isOnline(tx, id)));

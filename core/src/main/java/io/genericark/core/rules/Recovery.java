@@ -47,7 +47,7 @@ public final class Recovery {
         var tx = new ClusterTransaction(held, index, atMillis, Safeguard.ALL);
         var why = Message.of(MessageId.CLUSTER_RECOVERED, survivor);
         tx.askedBy = by;
-        tx.say(Severity.WARNING, held.cluster(), why);
+        tx.addEvent(Severity.WARNING, held.cluster(), why);
         // A cluster gives less than one epoch per second, so this exceeds those that the survivor has missed.
         tx.epoch = Math.max(held.epoch() + LEAST_EPOCH_STEP, atMillis / 1_000);
         freePlacements(tx, survivor, why);
@@ -93,7 +93,7 @@ public final class Recovery {
         if (tx.fencing != null) {
             tx.fencing = new Fencing(tx.fencing.settings(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         }
-        VoterChanges.changed(tx);
+        VoterChanges.nextVersion(tx);
     }
 
     /** Any copy may lack acknowledged writes. What is known to be worse stays as it is. */

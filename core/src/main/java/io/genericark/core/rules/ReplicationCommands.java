@@ -75,7 +75,7 @@ public final class ReplicationCommands {
         c.report()
                 .standbys()
                 .forEach((node, now) ->
-                        sayLink(tx, c.tag(), node, before.report().standby(node), now));
+                        announceLink(tx, c.tag(), node, before.report().standby(node), now));
     }
 
     /** Nothing checks a primary that was left running, so its last report no longer limits what an asynchronous standby lacks. */
@@ -89,7 +89,7 @@ public final class ReplicationCommands {
         }
     }
 
-    private static void sayLink(ClusterTransaction tx, Tag tag, NodeId node, Standby before, Standby now) {
+    private static void announceLink(ClusterTransaction tx, Tag tag, NodeId node, Standby before, Standby now) {
         var was = before.link();
         if (now.link() == Standby.Link.DISCONNECTED && was != Standby.Link.DISCONNECTED) {
             tx.warning(tag, MessageId.COPY_NOT_FOLLOWING, tag, node);

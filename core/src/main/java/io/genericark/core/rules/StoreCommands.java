@@ -38,8 +38,8 @@ public final class StoreCommands {
         }
         tx.store = new ClusterStore(add.store(), add.timing(), null, 0, chosen == null ? null : chosen.address());
         tx.reconfiguration = tx.reconfiguration.withStore(null);
-        VoterChanges.changed(tx);
-        tx.say(Severity.INFO, tx.cluster, Message.of(MessageCode.STORE_ADDED, tx.store.place(), tx.votersVersion));
+        VoterChanges.nextVersion(tx);
+        tx.addEvent(Severity.INFO, tx.cluster, Message.of(MessageCode.STORE_ADDED, tx.store.place(), tx.votersVersion));
     }
 
     public static void remove(ClusterTransaction tx, Command.RemoveStore remove) {
@@ -55,18 +55,18 @@ public final class StoreCommands {
         }
         VoterChanges.requireConfirmed(tx);
         tx.reconfiguration = tx.reconfiguration.withStore(null);
-        removed(tx);
+        dropStore(tx);
     }
 
     /** Removes the store from the voters. From then on, a majority needs both nodes. */
-    public static void removed(ClusterTransaction tx) {
+    public static void dropStore(ClusterTransaction tx) {
         var place = tx.store == null ? "" : tx.store.place();
         tx.store = null;
-        VoterChanges.changed(tx);
+        VoterChanges.nextVersion(tx);
         tx.info(tx.cluster, MessageId.STORE_REMOVED, place, tx.votersVersion);
     }
 
-    public static void has(ClusterTransaction tx, Command.HasVote c) {
+    public static void takeVote(ClusterTransaction tx, Command.HasVote c) {
         var store = known(tx, c.store());
         Membership.known(tx, c.node());
         if (c.number() <= store.number() && tx.keeps(Safeguard.VOTES_ARE_NUMBERED)) {
@@ -76,7 +76,7 @@ public final class StoreCommands {
         tx.info(c.node(), MessageId.STORE_VOTE_TAKEN, c.node());
     }
 
-    public static void givesVote(ClusterTransaction tx, Command.GivesVote c) {
+    public static void returnVote(ClusterTransaction tx, Command.GivesVote c) {
         var store = known(tx, c.store());
         var held = c.number() == store.number() && store.isHeldBy(c.node());
         if (c.number() <= store.number() && !held) {

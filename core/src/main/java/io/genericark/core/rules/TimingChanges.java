@@ -88,7 +88,7 @@ public final class TimingChanges {
         }
         tx.timing = pending.to();
         if (tx.keeps(Safeguard.TIMING_HAS_A_VERSION)) {
-            VoterChanges.changed(tx);
+            VoterChanges.nextVersion(tx);
         }
         tx.reconfiguration = tx.reconfiguration.withTiming(pending.applied());
         tx.info(tx.cluster, MessageId.TIMING_CHANGED, tx.timing.words(), tx.votersVersion);

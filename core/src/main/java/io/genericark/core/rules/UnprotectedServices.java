@@ -91,7 +91,7 @@ public final class UnprotectedServices {
         }
         var why = Message.of(MessageCode.NODE_STOPPING_UNPROTECTED, c.node());
         tx.node(node.with(MembershipState.LEAVING, why, tx.atMillis));
-        tx.say(Severity.INFO, c.node(), why);
+        tx.addEvent(Severity.INFO, c.node(), why);
         for (var hierarchy : owned) {
             tx.placement(hierarchy, p -> p.unprotected(why, tx.atMillis));
             ReplicationCommands.unchecked(tx, hierarchy);
@@ -116,7 +116,7 @@ public final class UnprotectedServices {
     }
 
     /** The node had to stop the hierarchy before it could leave it running. False when this is not about such a hierarchy. */
-    static boolean released(ClusterTransaction tx, Command.Released c) {
+    static boolean maybeRecordRelease(ClusterTransaction tx, Command.Released c) {
         ResourceCommands.known(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.before, c.tag());
         var placement = tx.placement(hierarchy);
@@ -140,7 +140,7 @@ public final class UnprotectedServices {
     }
 
     /** An operator knows that the machine is off, so nothing runs there. False when the node has left nothing running. */
-    static boolean confirmOff(ClusterTransaction tx, Command.ConfirmLost c) {
+    static boolean maybeConfirmOff(ClusterTransaction tx, Command.ConfirmLost c) {
         var left = on(tx.state(), c.node());
         var why = Message.of(MessageId.CONFIRMED_OFF, c.by(), c.node());
         for (var hierarchy : left) {
@@ -180,7 +180,7 @@ public final class UnprotectedServices {
     }
 
     /** A stopped node is a missing voter, and so is a store that the others cannot use. */
-    static void tellQuorum(ClusterTransaction tx, NodeId node) {
+    static void warnAboutQuorum(ClusterTransaction tx, NodeId node) {
         var store = tx.store == null ? 0 : 1;
         var voters = tx.nodes.size() + store;
         var others = tx.nodes.values().stream()
@@ -210,7 +210,7 @@ public final class UnprotectedServices {
     }
 
     /** The end of a maintenance does not end what was left running. */
-    static void tellRest(ClusterTransaction tx, NodeId node) {
+    static void warnStillUnprotected(ClusterTransaction tx, NodeId node) {
         for (var hierarchy : on(tx.state(), node)) {
             tx.warning(hierarchy.name(), MessageId.STAYS_UNPROTECTED, hierarchy.name(), node, next(tx, node));
         }

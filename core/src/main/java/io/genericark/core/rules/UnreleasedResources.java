@@ -60,7 +60,7 @@ public final class UnreleasedResources {
         tx.node(tx.node(join.node()).withLeftovers(now));
         now.forEach((tag, leftover) -> {
             if (leftover.mayRun() && !before.containsKey(tag)) {
-                say(tx, join.node(), tag, leftover.why());
+                announceLeftover(tx, join.node(), tag, leftover.why());
             }
         });
     }
@@ -113,7 +113,7 @@ public final class UnreleasedResources {
                 : UnreleasedResource.Until.NOTICED;
     }
 
-    private static void say(ClusterTransaction tx, NodeId node, Tag tag, String why) {
+    private static void announceLeftover(ClusterTransaction tx, NodeId node, Tag tag, String why) {
         var hierarchy = Hierarchies.of(tx.state(), tag);
         var owner = tx.placement(hierarchy).owner();
         var twice = owner != null

@@ -24,7 +24,7 @@ public final class VoterChanges {
         requireNoStore(tx);
         requireConfirmed(tx);
         tx.node(ClusterNode.configured(add.node(), add.role()));
-        changed(tx);
+        nextVersion(tx);
         tx.info(add.node(), MessageId.VOTER_ADDED, add.node(), tx.votersVersion);
     }
 
@@ -46,7 +46,7 @@ public final class VoterChanges {
             fewer.remove(remove.node());
             return r.withPriorities(fewer);
         });
-        changed(tx);
+        nextVersion(tx);
         tx.info(remove.node(), MessageId.VOTER_REMOVED, remove.node(), tx.votersVersion);
     }
 
@@ -92,7 +92,7 @@ public final class VoterChanges {
     }
 
     /** The next version. Acknowledgements of the last one count no more for a node that has applied this. */
-    static void changed(ClusterTransaction tx) {
+    static void nextVersion(ClusterTransaction tx) {
         tx.votersVersion++;
         tx.votersConfirmed.clear();
     }

@@ -113,7 +113,7 @@ final class Disturbances {
                     || !machine.isUp()
                     || machine.appliesSlowly()
                     || world.hungDisks.hangs(machine.id)
-                    || FailedStops.callForFencing(state, machine.id)) {
+                    || FailedStops.isFencingDue(state, machine.id)) {
                 machine(machine);
             }
             if (world.silent.exists() || machine.acting.all().containsValue(RunningResources.Condition.BROKEN)) {

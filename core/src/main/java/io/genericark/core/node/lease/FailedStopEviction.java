@@ -15,19 +15,19 @@ public final class FailedStopEviction {
     /** True when this node withholds its acknowledgements from that one. */
     static boolean evicts(NodeStep step, NodeId node) {
         var store = step.cluster.store();
-        return FailedStops.callForFencing(step.cluster, node)
+        return FailedStops.isFencingDue(step.cluster, node)
                 && others(step, node) + (store != null && store.isHeldBy(step.self) ? 1 : 0) >= step.cluster.majority();
     }
 
     /** True when this node needs the vote of the store to evict the other node. */
     static boolean needsVote(NodeStep step) {
         return step.cluster.nodes().keySet().stream()
-                .anyMatch(id -> !id.equals(step.self) && FailedStops.callForFencing(step.cluster, id));
+                .anyMatch(id -> !id.equals(step.self) && FailedStops.isFencingDue(step.cluster, id));
     }
 
     /** True when this node is the one. It then lets the other node have the vote of the store, and does not join: that would end its fencing. */
     public static boolean isEvicted(NodeStep step) {
-        return FailedStops.callForFencing(step.cluster, step.self)
+        return FailedStops.isFencingDue(step.cluster, step.self)
                 && others(step, step.self) + (step.cluster.store() == null ? 0 : 1) >= step.cluster.majority();
     }
 

@@ -149,23 +149,23 @@ public final class FailureDetector {
         switch (peer.stance()) {
             case TRUSTING -> {
                 if (step.now >= peer.promisedNanos() + promiseNanos(step)) {
-                    say(step, node, peer.withNumberedStance(PeerState.Stance.SUSPECTING));
+                    proposeStance(step, node, peer.withNumberedStance(PeerState.Stance.SUSPECTING));
                 }
             }
             case SUSPECTING -> {
                 var back = peer.hearing() == Reachability.HEARS_YOU
                         && peer.heardWithin(2 * step.timing.heartbeatNanos(), step.now);
                 if (back && !isToBeLost(step, node.id())) {
-                    say(step, node, peer.withNumberedStance(PeerState.Stance.CLEARING));
+                    proposeStance(step, node, peer.withNumberedStance(PeerState.Stance.CLEARING));
                 } else if (!isApplied(step, node, peer)) {
-                    say(step, node, peer);
+                    proposeStance(step, node, peer);
                 }
             }
             case CLEARING -> {
                 if (isApplied(step, node, peer)) {
                     step.peers.put(node.id(), peer.trusted(step.now));
                 } else {
-                    say(step, node, peer);
+                    proposeStance(step, node, peer);
                 }
             }
         }
@@ -187,7 +187,7 @@ public final class FailureDetector {
                 && suspicion.number() >= peer.suspicionNumber();
     }
 
-    private static void say(NodeStep step, ClusterNode node, PeerState peer) {
+    private static void proposeStance(NodeStep step, ClusterNode node, PeerState peer) {
         step.peers.put(node.id(), peer);
         step.ask(
                 peer.stance() == PeerState.Stance.SUSPECTING

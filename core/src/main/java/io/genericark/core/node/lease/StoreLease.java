@@ -56,8 +56,8 @@ public final class StoreLease {
                             : store.timing().beatNanos());
             return;
         }
-        extend(step, store, seen.vote());
-        tellTheLog(step, store, seen.vote());
+        acceptWriteAsLease(step, store, seen.vote());
+        proposeHolder(step, store, seen.vote());
         write(step, store, seen);
         read(step, store, readInterval(step, store, seen.vote()));
     }
@@ -81,7 +81,7 @@ public final class StoreLease {
     // ---- the lease ------------------------------------------------------------------------------------------------
 
     /** Extends the lease by a write to the store. The write counts only if every node that may act must know of it, from the object or the log. */
-    private static void extend(NodeStep step, ClusterStore store, StoreVote vote) {
+    private static void acceptWriteAsLease(NodeStep step, ClusterStore store, StoreVote vote) {
         if (step.cluster.votersVersion() != step.before.cluster().votersVersion()) {
             step.store = step.store.withLeasedNanos(Lease.NONE);
         }
@@ -128,11 +128,11 @@ public final class StoreLease {
 
     // ---- the log --------------------------------------------------------------------------------------------------
 
-    private static void tellTheLog(NodeStep step, ClusterStore store, StoreVote vote) {
+    private static void proposeHolder(NodeStep step, ClusterStore store, StoreVote vote) {
         if (!isHolder(step) || isGivenBack(store, vote)) {
             return;
         }
-        if (needsNoLonger(step, store)) {
+        if (needsVoteNoLonger(step, store)) {
             if (step.keeps(Safeguard.VOTE_GIVEN_BACK_IN_LOG)) {
                 step.ask(new Command.GivesVote(step.self, store.id(), vote.number()));
             }
@@ -156,12 +156,12 @@ public final class StoreLease {
         var vote = seen.vote();
         var mine = isHolder(step);
         var givesBack = isGivenBack(store, vote)
-                || (needsNoLonger(step, store) && !step.keeps(Safeguard.VOTE_GIVEN_BACK_IN_LOG));
+                || (needsVoteNoLonger(step, store) && !step.keeps(Safeguard.VOTE_GIVEN_BACK_IN_LOG));
         if (mine && !givesBack) {
             if (isBeatDue(step, store, vote) && !yieldsVote(step)) {
                 write(step, store, seen, own(step, vote, vote.number(), vote.fromRest()));
             }
-        } else if ((needs(step) || isLeftBehind(step, vote)) && !FailedStopEviction.isEvicted(step)) {
+        } else if ((needsVote(step) || isLeftBehind(step, vote)) && !FailedStopEviction.isEvicted(step)) {
             // a vote that this node has given back is as good as one at rest: no other node has had it since
             var fromRest = mine || vote.of() == null;
             if (fromRest || isAbandoned(step, store, seen)) {
@@ -179,7 +179,7 @@ public final class StoreLease {
     /** Repeated until an answer comes: the same write over the same version cannot do harm. */
     private static void write(NodeStep step, ClusterStore store, StoreState.Observation seen, StoreVote next) {
         var effect = new Effect.WriteStore(store.id(), next, seen.writes());
-        if (step.isDue(effect.toString())) {
+        if (step.maybeBeginAttempt(effect.toString())) {
             step.emit(effect);
         }
     }
@@ -223,7 +223,7 @@ public final class StoreLease {
     }
 
     private static long readInterval(NodeStep step, ClusterStore store, StoreVote vote) {
-        if (!isHolder(step) && (needs(step) || isLeftBehind(step, vote))) {
+        if (!isHolder(step) && (needsVote(step) || isLeftBehind(step, vote))) {
             return store.timing().beatNanos() / 2;
         }
         if (!step.store.isWorking()) {
@@ -246,7 +246,7 @@ public final class StoreLease {
      * An owner needs it as soon as its lease may end. A node without services waits, so that the owner gets it, but not until its own lease
      * has ended: it would have to release everything, and to start its kit-host again, before it can take over.
      */
-    private static boolean needs(NodeStep step) {
+    private static boolean needsVote(NodeStep step) {
         return isLeftAlone(step)
                 || isLastAlive(step)
                 || needsVoteAgainstPeer(step)
@@ -266,7 +266,7 @@ public final class StoreLease {
         return step.activity == Activity.HOLDING && step.lease.untilNanos() - step.now <= step.leaseNanos / 4;
     }
 
-    private static boolean needsNoLonger(NodeStep step, ClusterStore store) {
+    private static boolean needsVoteNoLonger(NodeStep step, ClusterStore store) {
         var together = hasMajority(step)
                 && !needsVoteAgainstPeer(step)
                 && step.store.acknowledged().lengthNanos() >= store.timing().leaseNanos();
@@ -329,18 +329,24 @@ public final class StoreLease {
         return step.cluster.nodes().values().stream().filter(n -> !n.id().equals(step.self));
     }
 
-    /** True when the nodes that stay have a majority after this one has left, or had time to take the vote. */
-    public static boolean mayLeave(NodeStep step) {
-        var store = step.cluster.store();
-        if (store == null
-                || isMajorityStaying(step)
-                || others(step).noneMatch(n -> n.presence() == MembershipState.JOINED)
-                || (store.holder() != null && !store.isHeldBy(step.self))) {
-            return true;
-        }
-        if (step.store.leavingNanos() == Lease.NONE) {
+    /** Starts the time that a node which is ready to leave gives the other one to take the vote. */
+    public static void beginHandOver(NodeStep step) {
+        if (needsHandOver(step) && step.store.leavingNanos() == Lease.NONE) {
             step.store = step.store.withLeavingNanos(step.now);
         }
-        return step.now - step.store.leavingNanos() >= HAND_OVER_NANOS;
+    }
+
+    /** True when the nodes that stay have a majority after this one has left, or had time to take the vote. */
+    public static boolean mayLeave(NodeStep step) {
+        var since = step.store.leavingNanos();
+        return !needsHandOver(step) || (since != Lease.NONE && step.now - since >= HAND_OVER_NANOS);
+    }
+
+    private static boolean needsHandOver(NodeStep step) {
+        var store = step.cluster.store();
+        return store != null
+                && !isMajorityStaying(step)
+                && others(step).anyMatch(n -> n.presence() == MembershipState.JOINED)
+                && (store.holder() == null || store.isHeldBy(step.self));
     }
 }

@@ -38,7 +38,7 @@ final class FencingDuty {
             return; // the kit-host is being ended; until then nothing is known about its attempts
         }
         var orders = orders(step);
-        if (!orders.isEmpty() ? step.isDue("fencing " + orders) : hadAttempt(step)) {
+        if (!orders.isEmpty() ? step.maybeBeginAttempt("fencing " + orders) : hadAttempt(step)) {
             step.emit(new Effect.Fence(orders));
         }
         if (mayAct(step) && !step.lease.isFrozen() && !step.isRecent(WITHOUT_LEASE, GRACE_NANOS)) {
@@ -93,17 +93,23 @@ final class FencingDuty {
             return;
         }
         fencing.fences().forEach((node, fence) -> {
-            var number = fence.attempts() + 1;
-            if (fence.attempt() == null
-                    && step.self.equals(Fences.fencingNode(step.cluster, node))
-                    && isDue(step, node)
-                    && (!fence.problems().containsKey(step.self)
-                            || step.isOlder(
-                                    "attempt " + number + " to shut down " + node + " " + fence.incarnation(),
-                                    PAUSE_RETRIES * step.retryNanos()))) {
-                step.ask(new Command.BeginFencing(step.self, step.incarnation, node, fence.incarnation(), number));
+            if (fence.attempt() == null && step.self.equals(Fences.fencingNode(step.cluster, node)) && isDue(step, node)) {
+                proposeAttempt(step, node, fence);
             }
         });
+    }
+
+    /** A node that has tried in vain pauses before its next attempt. */
+    private static void proposeAttempt(NodeStep step, NodeId node, Fence fence) {
+        var number = fence.attempts() + 1;
+        if (fence.problems().containsKey(step.self)) {
+            var pause = "attempt " + number + " to shut down " + node + " " + fence.incarnation();
+            step.maybeRemember(pause);
+            if (!step.isOlder(pause, PAUSE_RETRIES * step.retryNanos())) {
+                return;
+            }
+        }
+        step.ask(new Command.BeginFencing(step.self, step.incarnation, node, fence.incarnation(), number));
     }
 
     /** A node that is alive ends its services with its lease, and one whose will has arrived has ended them. That counts unless a service waits. */
@@ -125,7 +131,11 @@ final class FencingDuty {
             var silence = Fences.silenceNanos(step.timing);
             if (e.outcome() != Fence.Outcome.OFF || !step.peer(e.node()).heardWithin(silence, step.now)) {
                 report(step, e, e.outcome(), e.reason());
-            } else if (step.isOlder("heard after " + e, 2 * silence)) { // until then, the result is delivered again
+                return;
+            }
+            var heard = "heard after " + e;
+            step.maybeRemember(heard);
+            if (step.isOlder(heard, 2 * silence)) { // until then, the result is delivered again
                 report(step, e, Fence.Outcome.UNKNOWN, Fences.STILL_HEARD.text());
             }
         }

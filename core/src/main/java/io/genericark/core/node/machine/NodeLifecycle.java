@@ -82,7 +82,7 @@ final class NodeLifecycle {
         }
         for (var tag : step.left.keySet()) {
             var leftover = node.leftovers().get(tag);
-            if (leftover != null && !leftover.mayRun() && step.isDue("forget the release of " + tag)) {
+            if (leftover != null && !leftover.mayRun() && step.maybeBeginAttempt("forget the release of " + tag)) {
                 step.emit(new Effect.ForgetRelease(tag));
             }
         }
@@ -96,6 +96,9 @@ final class NodeLifecycle {
         }
         if (step.activity == Activity.UNPROTECTED && step.wish == NodeView.Wish.RUN && !Adoption.isPending(step)) {
             return; // the log does not show yet what runs here
+        }
+        if (step.wish == NodeView.Wish.STOP) {
+            trackTimeAlone(step);
         }
         if (step.wish == NodeView.Wish.STOP && (isKnownWhatIsLeft(step, node) || isAlone(step))) {
             stop(step, node);
@@ -128,7 +131,7 @@ final class NodeLifecycle {
 
     private static void takeIncarnation(NodeStep step, long atLeast) {
         var key = "incarnation " + atLeast;
-        if (step.isFirst(key)) {
+        if (step.maybeRemember(key)) {
             step.emit(new Effect.TakeIncarnation(atLeast));
         }
     }
@@ -154,30 +157,33 @@ final class NodeLifecycle {
             }
         } else if (Adoption.isPending(step) && step.activity != Activity.UNPROTECTED) {
             if (!step.lease.isFrozen() || !step.keeps(Safeguard.FROZEN_IS_NOT_RELEASED)) {
-                UnprotectedStop.tellReleased(step, UnprotectedServices.on(step.cluster, step.self));
+                UnprotectedStop.proposeReleased(step, UnprotectedServices.on(step.cluster, step.self));
             }
         } else if (!UnprotectedStop.removed(step).isEmpty()) {
-            UnprotectedStop.tellReleased(step, UnprotectedStop.removed(step));
+            UnprotectedStop.proposeReleased(step, UnprotectedStop.removed(step));
         } else if (step.activity == Activity.UNPROTECTED && step.ownsAnyHierarchy()) {
-            UnprotectedStop.tellNeverStarted(step);
+            UnprotectedStop.releaseNeverStarted(step);
         } else if (!step.ownsAnyHierarchy()
                 && !Elections.isAnswerDue(step.cluster, node)
-                && StoreLease.mayLeave(step)) {
-            step.ask(new Command.Leave(step.self, step.incarnation));
+                ) {
+            StoreLease.beginHandOver(step);
+            if (StoreLease.mayLeave(step)) {
+                step.ask(new Command.Leave(step.self, step.incarnation));
+            }
         }
     }
 
-    /** True when this node has released everything, or left it running, and has had no lease for longer than a majority needs to notice that. */
-    private static boolean isAlone(NodeStep step) {
+    /** Records since when a node that should stop has had no lease, and has released everything or left it running. */
+    private static void trackTimeAlone(NodeStep step) {
         var rests = step.activity == Activity.EMPTY_HANDED
                 || (step.activity == Activity.UNPROTECTED && !step.lease.runs(step.now));
-        if (!rests) {
-            step.aloneSinceNanos = OptionalLong.empty();
-            return false;
-        }
-        var since = step.aloneSinceNanos.orElse(step.now);
-        step.aloneSinceNanos = OptionalLong.of(since);
-        return step.now - since >= 2 * step.timing.promiseNanos();
+        step.aloneSinceNanos = rests ? OptionalLong.of(step.aloneSinceNanos.orElse(step.now)) : OptionalLong.empty();
+    }
+
+    /** True when this node has been without a lease for longer than a majority needs to notice that. */
+    private static boolean isAlone(NodeStep step) {
+        return step.aloneSinceNanos.isPresent()
+                && step.now - step.aloneSinceNanos.getAsLong() >= 2 * step.timing.promiseNanos();
     }
 
     /** A round that a majority has acknowledged extends the lease, counted from when the round was sent. */
@@ -198,13 +204,13 @@ final class NodeLifecycle {
         var longer = end > step.lease.untilNanos();
         step.lease = step.lease.withOpen(open).withUntilNanos(end);
         ClockJumps.thawWhenLeased(step);
-        takeHold(step);
+        beginActing(step);
         if ((longer || SoleVoter.hasChanged(step)) && step.activity == Activity.HOLDING && !step.lease.isFrozen()) {
             step.extendLease();
         }
     }
 
-    private static void takeHold(NodeStep step) {
+    private static void beginActing(NodeStep step) {
         var ready = step.activity == Activity.EMPTY_HANDED
                 || Adoption.isReady(step)
                 || (step.activity == Activity.LETTING_GO && !step.keeps(Safeguard.ACT_AFTER_RELEASE));

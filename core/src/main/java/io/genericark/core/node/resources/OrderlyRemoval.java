@@ -41,7 +41,7 @@ final class OrderlyRemoval {
     static void pass(NodeStep step) {
         if (!isDue(step)) {
             step.asked = step.asked.without(BEGUN);
-        } else if (step.isFirst(BEGUN) && !step.locals.isEmpty()) {
+        } else if (step.maybeRemember(BEGUN) && !step.locals.isEmpty()) {
             step.note(Severity.WARNING, MessageId.REMOVING_ALL, (step.lease.untilNanos() - step.now) / 1_000_000);
         }
     }

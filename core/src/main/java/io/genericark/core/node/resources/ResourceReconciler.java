@@ -280,7 +280,7 @@ public final class ResourceReconciler {
                 resource.id(),
                 resource.kit(),
                 action,
-                RestoredParameters.of(step, resource, action),
+                RestoredParameters.pin(step, resource, action),
                 placement.epoch(),
                 step.incarnation,
                 timeoutMillis,
@@ -292,7 +292,7 @@ public final class ResourceReconciler {
         for (var tag : hierarchy.members()) {
             var known = step.cluster.statusOf(tag, step.self);
             var local = step.local(tag);
-            if (ResourceRemoval.reportBlocked(step, tag, local, placement)) {
+            if (ResourceRemoval.maybeReportBlocked(step, tag, local, placement)) {
                 continue;
             }
             var state = ActionOutcomes.visible(local, known);

@@ -94,7 +94,7 @@ public final class ResourceRemoval {
      * Reports that a resource is blocked, or no longer. True when there is nothing else to report, because the log has
      * the block or must learn of it first.
      */
-    static boolean reportBlocked(NodeStep step, Tag tag, LocalResource local, Placement placement) {
+    static boolean maybeReportBlocked(NodeStep step, Tag tag, LocalResource local, Placement placement) {
         var known = placement.release().blocked().get(tag);
         if (local.state() instanceof LocalState.Blocked blocked) {
             if (known == null || !StoredText.standsFor(known, blocked.reason())) {

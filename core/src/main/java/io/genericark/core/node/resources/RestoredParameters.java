@@ -20,10 +20,10 @@ final class RestoredParameters {
     private RestoredParameters() {}
 
     /**
-     * The parameters for an action that starts now. Only a resource that is out gets new ones: of any other, a part may run. What an
+     * Records and returns the parameters for an action that starts now. Only a resource that is out gets new ones: of any other, a part may run. What an
      * earlier process of this node left keeps those that the log knows.
      */
-    static SortedMap<String, String> of(NodeStep step, Resource resource, Action action) {
+    static SortedMap<String, String> pin(NodeStep step, Resource resource, Action action) {
         var tag = resource.tag();
         var isNew = action == Action.RESTORE && step.local(tag).state() instanceof LocalState.Out;
         if (isNew || !step.restoredWith.containsKey(tag)) {

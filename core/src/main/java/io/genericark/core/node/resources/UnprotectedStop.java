@@ -184,7 +184,7 @@ public final class UnprotectedStop {
     }
 
     /** This process was given hierarchies, but never had a lease to start them. It stops again, and what was left running goes on. */
-    public static void tellNeverStarted(NodeStep step) {
+    public static void releaseNeverStarted(NodeStep step) {
         for (var hierarchy : Hierarchies.all(step.cluster)) {
             var placement = step.cluster.placementOf(hierarchy.key());
             if (placement.isOwnedBy(step.self, step.incarnation)
@@ -206,7 +206,7 @@ public final class UnprotectedStop {
     }
 
     /** The log says that they are left running, but this node has stopped them. */
-    public static void tellReleased(NodeStep step, List<Hierarchy> stopped) {
+    public static void proposeReleased(NodeStep step, List<Hierarchy> stopped) {
         for (var hierarchy : stopped) {
             var epoch = step.cluster.placementOf(hierarchy.key()).epoch();
             step.ask(new Command.Released(step.self, step.incarnation, epoch, hierarchy.key()));
