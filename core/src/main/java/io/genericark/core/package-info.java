@@ -8,7 +8,7 @@
  * are level-triggered: they act on the current state, so a lost, doubled or late event does no harm.
  *
  * <p>Depends on no other package of this project. Read first: {@code state.ClusterState}, then {@code
- * rules.PlacementScheduler}.
+ * rules.scheduler.PlacementScheduler}.
  */
 @org.jspecify.annotations.NullMarked
 package io.genericark.core;

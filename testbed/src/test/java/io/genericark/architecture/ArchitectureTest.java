@@ -150,7 +150,10 @@ class ArchitectureTest {
                 .as("changes are found in fields, in collections, and through calls, but not in a trial")
                 .contains("ClusterTransaction.resource", "NodeStep.emit", "PlacementScheduler.settle")
                 .doesNotContain("ColocationConstraints.wouldMakeRoom");
-        assertThat(changing.stream().filter(ArchitectureTest::readsAsAQuestion).map(JavaMethod::getFullName).sorted())
+        assertThat(changing.stream()
+                        .filter(ArchitectureTest::readsAsAQuestion)
+                        .map(JavaMethod::getFullName)
+                        .sorted())
                 .as("these change the state: split them, or begin their names with maybe or try")
                 .isEmpty();
     }

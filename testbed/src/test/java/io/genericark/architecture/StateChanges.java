@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * method has created itself, such as a trial transaction, do not count.
  */
 final class StateChanges {
-    private static final Pattern CHANGES_A_COLLECTION =
-            Pattern.compile("(add|put|remove|retain|replace|compute|merge|clear|set|poll|push|pop|offer|sort)([A-Z].*)?");
+    private static final Pattern CHANGES_A_COLLECTION = Pattern.compile(
+            "(add|put|remove|retain|replace|compute|merge|clear|set|poll|push|pop|offer|sort)([A-Z].*)?");
 
     private final Set<String> ignoredFields;
     private final Map<JavaCodeUnit, Set<JavaClass>> changed = new HashMap<>();
@@ -83,7 +83,9 @@ final class StateChanges {
             return unit.isConstructor();
         }
         return !unit.getRawParameterTypes().contains(type)
-                && unit.getOwner().getFields().stream().noneMatch(field -> field.getRawType().equals(type))
-                && unit.getConstructorCallsFromSelf().stream().anyMatch(call -> call.getTargetOwner().equals(type));
+                && unit.getOwner().getFields().stream()
+                        .noneMatch(field -> field.getRawType().equals(type))
+                && unit.getConstructorCallsFromSelf().stream()
+                        .anyMatch(call -> call.getTargetOwner().equals(type));
     }
 }

@@ -4,7 +4,7 @@ import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.ParameterSpec;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Wire;

@@ -13,7 +13,7 @@ import io.genericark.core.advice.Remedies;
 import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.placement.Phase;
-import io.genericark.core.rules.Maintenance;
+import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;

@@ -7,7 +7,7 @@ import io.genericark.core.placement.Countdown;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
-import io.genericark.core.rules.PlacementRetries;
+import io.genericark.core.rules.candidates.PlacementRetries;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.Optional;

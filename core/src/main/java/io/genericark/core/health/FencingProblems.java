@@ -11,9 +11,10 @@ import io.genericark.core.advice.Remedies;
 import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.rules.FailedStops;
-import io.genericark.core.rules.Fences;
-import io.genericark.core.rules.FencingNeed;
+import io.genericark.core.rules.fencing.FailedStops;
+import io.genericark.core.rules.fencing.Fences;
+import io.genericark.core.rules.fencing.FencingNeed;
+import io.genericark.core.rules.releases.FencedNodes;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Fence;
 import io.genericark.core.state.Fencing;
@@ -76,8 +77,9 @@ public final class FencingProblems {
         var found = new ArrayList<Problem>();
         for (var node : state.nodes().values()) {
             // a wrong target stops fencing until the node has checked again, even if it was restarted since
-            var check =
-                    Fences.hasWrongTarget(state, node.id()) ? fencing.checks().get(node.id()) : fencing.check(node);
+            var check = FencedNodes.hasWrongTarget(state, node.id())
+                    ? fencing.checks().get(node.id())
+                    : fencing.check(node);
             if (check != null && node.presence().mayAct()) {
                 check.problems()
                         .forEach(each ->
@@ -146,7 +148,7 @@ public final class FencingProblems {
     }
 
     private static Message progress(ClusterView view, NodeId node, Fence fence) {
-        if (fence.attempt() == null && Fences.hasWrongTarget(view.state(), node)) {
+        if (fence.attempt() == null && FencedNodes.hasWrongTarget(view.state(), node)) {
             return FencingCheck.wrongTarget(node);
         }
         var parts = new ArrayList<String>();
@@ -161,7 +163,7 @@ public final class FencingProblems {
 
     private static Advice next(ClusterState state, NodeId node) {
         var confirm = Remedies.confirmLost(state.node(node));
-        if (Fences.hasWrongTarget(state, node)) {
+        if (FencedNodes.hasWrongTarget(state, node)) {
             return Advice.choice(
                     "correct its parameters with {}; or {}",
                     Remedies.decide("ark cluster set fencing"),

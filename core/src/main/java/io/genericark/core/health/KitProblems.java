@@ -8,7 +8,7 @@ import io.genericark.core.advice.Advice;
 import io.genericark.core.advice.Remedies;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.kit.PushedKit;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.MembershipState;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

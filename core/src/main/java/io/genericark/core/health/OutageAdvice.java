@@ -8,13 +8,13 @@ import io.genericark.core.advice.Remedy;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.PlacementPolicies;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.rules.Candidates;
-import io.genericark.core.rules.ColocationConstraints;
-import io.genericark.core.rules.DataCommands;
-import io.genericark.core.rules.Elections;
-import io.genericark.core.rules.FailoverLimits;
-import io.genericark.core.rules.FailoverQuestions;
-import io.genericark.core.rules.Maintenance;
+import io.genericark.core.rules.candidates.Candidates;
+import io.genericark.core.rules.candidates.ColocationConstraints;
+import io.genericark.core.rules.candidates.CopyObstacles;
+import io.genericark.core.rules.candidates.FailoverLimits;
+import io.genericark.core.rules.candidates.FailoverQuestions;
+import io.genericark.core.rules.candidates.Maintenance;
+import io.genericark.core.rules.data.Elections;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
@@ -63,7 +63,7 @@ public final class OutageAdvice {
         var lacksData = !Elections.isInProgress(state, hierarchy)
                 && nodes.stream()
                         .allMatch(node -> node.presence() == MembershipState.JOINED
-                                && DataCommands.obstacle(state, hierarchy, node.id()) != null);
+                                && CopyObstacles.of(state, hierarchy, node.id()) != null);
         return Optional.of(Advice.choice(
                         "{}; to start on a copy that may lack writes: {}",
                         ReplicationProblems.DATA_STATUS,

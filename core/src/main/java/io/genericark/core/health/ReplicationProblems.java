@@ -8,8 +8,8 @@ import io.genericark.core.advice.Advice;
 import io.genericark.core.advice.Remedies;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.replication.ReplicationPolicy;
-import io.genericark.core.rules.Elections;
-import io.genericark.core.rules.ReplicationForecast;
+import io.genericark.core.rules.candidates.CopyObstacles;
+import io.genericark.core.rules.data.ReplicationForecast;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ public final class ReplicationProblems {
         var nodes =
                 Objects.requireNonNull(state.resources().get(tag)).priorities().keySet();
         for (var node : nodes) {
-            var obstacle = Elections.obstacle(state, tag, node);
+            var obstacle = CopyObstacles.ofReplica(state, tag, node);
             if (obstacle != null) {
                 var what = Message.of(MessageId.COPY_CANNOT_TAKE_OVER, node, obstacle);
                 found.add(Problem.warning(Kind.STATE, "data " + tag + " " + node, tag, what, DATA_STATUS));

@@ -2,7 +2,7 @@ package io.genericark.core.history;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.Hierarchies;
 import java.util.Set;
 import java.util.TreeSet;

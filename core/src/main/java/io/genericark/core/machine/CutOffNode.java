@@ -9,7 +9,7 @@ import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;

@@ -10,12 +10,12 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Dependency;
 import io.genericark.core.resource.DesiredState;
-import io.genericark.core.rules.AutomaticSwitchback;
 import io.genericark.core.rules.ClusterTransaction;
-import io.genericark.core.rules.ColocationConstraints;
-import io.genericark.core.rules.DataCommands;
-import io.genericark.core.rules.ResourceCommands;
-import io.genericark.core.rules.UnreleasedResources;
+import io.genericark.core.rules.Preconditions;
+import io.genericark.core.rules.candidates.ColocationConstraints;
+import io.genericark.core.rules.candidates.CopyObstacles;
+import io.genericark.core.rules.releases.UnreleasedResources;
+import io.genericark.core.rules.scheduler.AutomaticSwitchback;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;
 import java.util.Objects;
@@ -31,8 +31,8 @@ final class DependencyCommands {
     private DependencyCommands() {}
 
     static void depend(ClusterTransaction tx, Command.Depend c) {
-        ResourceCommands.known(tx, c.parent());
-        ResourceCommands.known(tx, c.child());
+        Preconditions.knownResource(tx, c.parent());
+        Preconditions.knownResource(tx, c.child());
         var state = tx.state();
         if (c.parent().equals(c.child())) {
             throw RejectedException.because("{} cannot need itself", c.parent());
@@ -59,9 +59,9 @@ final class DependencyCommands {
         if (joined.owner() != null) {
             UnreleasedResources.moveToPlacement(tx, hierarchy, joined.owner());
         }
-        if (ResourceCommands.known(tx, c.parent()).wanted()) {
+        if (Preconditions.knownResource(tx, c.parent()).wanted()) {
             for (var tag : Hierarchies.withDescendants(tx.state(), c.child())) {
-                tx.resource(ResourceCommands.known(tx, tag).withGoal(DesiredState.IN_SERVICE));
+                tx.resource(Preconditions.knownResource(tx, tag).withGoal(DesiredState.IN_SERVICE));
             }
         }
         tx.info(c.parent(), MessageId.DEPENDENCY_ADDED, c.parent(), c.child());
@@ -119,7 +119,7 @@ final class DependencyCommands {
         }
         for (var tag : List.of(c.parent(), c.child())) {
             var half = Hierarchies.of(tx.state(), tag);
-            var obstacle = DataCommands.obstacle(tx.state(), half, owner);
+            var obstacle = CopyObstacles.of(tx.state(), half, owner);
             if (obstacle != null && tx.placement(half).phase() == Phase.OUT) {
                 throw RejectedException.because("{} would move to {}, but {}. Next: ark data", tag, owner, obstacle);
             }
@@ -149,7 +149,7 @@ final class DependencyCommands {
         for (var tag : List.of(c.parent(), c.child())) {
             for (var member : Hierarchies.of(tx.state(), tag).members()) {
                 if (owner != null
-                        && !ResourceCommands.known(tx, member).priorities().containsKey(owner)) {
+                        && !Preconditions.knownResource(tx, member).priorities().containsKey(owner)) {
                     throw RejectedException.because(
                             "{} is not extended to {}, where the hierarchy is; extend it first: ark resource extend {}"
                                     + " {}:PRIORITY",
@@ -164,7 +164,7 @@ final class DependencyCommands {
 
     static void undepend(ClusterTransaction tx, Command.Undepend c) {
         var hierarchy = Hierarchies.of(
-                tx.state(), ResourceCommands.known(tx, c.parent()).tag());
+                tx.state(), Preconditions.knownResource(tx, c.parent()).tag());
         var placement = tx.placement(hierarchy);
         if (!tx.maybeUndepend(new Dependency(c.parent(), c.child()))) {
             throw RejectedException.notFound(

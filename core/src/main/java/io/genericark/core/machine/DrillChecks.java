@@ -11,11 +11,10 @@ import io.genericark.core.drill.DrillPlan;
 import io.genericark.core.drill.DrillRun;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.rules.Candidates;
-import io.genericark.core.rules.ColocationConstraints;
-import io.genericark.core.rules.DataCommands;
-import io.genericark.core.rules.Maintenance;
-import io.genericark.core.rules.OwnerCommands;
+import io.genericark.core.rules.candidates.Candidates;
+import io.genericark.core.rules.candidates.ColocationConstraints;
+import io.genericark.core.rules.candidates.CopyObstacles;
+import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
@@ -164,7 +163,7 @@ public final class DrillChecks {
     private static Optional<Message> outdatedCopy(ClusterState state, Hierarchy hierarchy) {
         return state.nodes().keySet().stream()
                 .filter(node -> hierarchy.isExtendedTo(node, state.resources()))
-                .flatMap(node -> Stream.ofNullable(DataCommands.obstacle(state, hierarchy, node))
+                .flatMap(node -> Stream.ofNullable(CopyObstacles.of(state, hierarchy, node))
                         .map(why -> Message.of(MessageId.COPY_CANNOT_TAKE_OVER, node, why)))
                 .findFirst();
     }
@@ -210,7 +209,7 @@ public final class DrillChecks {
             var hierarchy = Hierarchies.of(state, home.getKey());
             var placement = state.placementOf(home.getKey());
             var isAway = placement.phase() == Phase.PLACED && !home.getValue().equals(placement.owner());
-            var data = isAway ? DataCommands.obstacle(state, hierarchy, home.getValue()) : null;
+            var data = isAway ? CopyObstacles.of(state, hierarchy, home.getValue()) : null;
             if (data != null) {
                 return Optional.of(Message.of(MessageId.COPY_CANNOT_TAKE_OVER, home.getValue(), data));
             }
@@ -260,7 +259,7 @@ public final class DrillChecks {
         return owner != null
                 && placement.phase() == Phase.PLACED
                 && !isAboutToMove(state, tag)
-                && OwnerCommands.inService(state, Hierarchies.of(state, tag), owner);
+                && Hierarchies.isInService(state, Hierarchies.of(state, tag), owner);
     }
 
     /** True during the first step of a drill's move. The outage is still to come, so the step of the drill is not over. */

@@ -12,8 +12,7 @@ import io.genericark.core.drill.DrillResult;
 import io.genericark.core.drill.DrillRun;
 import io.genericark.core.drill.Drills;
 import io.genericark.core.rules.ClusterTransaction;
-import io.genericark.core.rules.Membership;
-import io.genericark.core.rules.ResourceCommands;
+import io.genericark.core.rules.Preconditions;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;
@@ -27,7 +26,7 @@ final class DrillCommands {
 
     static void start(ClusterTransaction tx, Command.StartDrill c) {
         var plan = c.plan();
-        ResourceCommands.known(tx, plan.tag());
+        Preconditions.knownResource(tx, plan.tag());
         var running = tx.drills.running();
         if (running != null && !plan.isScheduled()) {
             throw RejectedException.because(
@@ -73,7 +72,7 @@ final class DrillCommands {
         var kits = new TreeMap<Tag, String>();
         for (var member : Hierarchies.of(state, tag).members()) {
             var served = state.kits().served().get(member);
-            var kit = ResourceCommands.known(tx, member).kit();
+            var kit = Preconditions.knownResource(tx, member).kit();
             kits.put(member, served == null ? kit : kit + " " + served.kit().text());
         }
         var drill = requested.begun(
@@ -129,7 +128,7 @@ final class DrillCommands {
 
     static void ready(ClusterTransaction tx, Command.DrillReady c) {
         var run = at(tx, c.since(), DrillRun.Stage.WAITING);
-        Membership.current(tx, c.node(), c.incarnation());
+        Preconditions.currentNode(tx, c.node(), c.incarnation());
         tx.drills = tx.drills.with(run.withReady(c.node()).withDrill(run.drill().running(c.node(), c.version())));
     }
 

@@ -10,14 +10,14 @@ import io.genericark.core.drill.DrillRun;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.rules.AutomaticSwitchback;
-import io.genericark.core.rules.Candidates;
 import io.genericark.core.rules.ClusterTransaction;
-import io.genericark.core.rules.DataCommands;
-import io.genericark.core.rules.FailoverLimits;
-import io.genericark.core.rules.Maintenance;
-import io.genericark.core.rules.PlacementScheduler;
-import io.genericark.core.rules.ReplicationCommands;
+import io.genericark.core.rules.candidates.Candidates;
+import io.genericark.core.rules.candidates.CopyObstacles;
+import io.genericark.core.rules.candidates.FailoverLimits;
+import io.genericark.core.rules.candidates.Maintenance;
+import io.genericark.core.rules.data.ReplicationCommands;
+import io.genericark.core.rules.scheduler.AutomaticSwitchback;
+import io.genericark.core.rules.scheduler.PlacementScheduler;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
@@ -87,7 +87,7 @@ final class DrillReturn {
                 .anyMatch(node -> Maintenance.includes(state, hierarchy, node))) {
             return Optional.of(Message.of("{} or its node is in maintenance", hierarchy.name()));
         }
-        return Optional.ofNullable(DataCommands.obstacle(state, hierarchy, home))
+        return Optional.ofNullable(CopyObstacles.of(state, hierarchy, home))
                 .map(why -> Message.of(MessageId.COPY_CANNOT_TAKE_OVER, home, why));
     }
 

@@ -10,8 +10,8 @@ import io.genericark.core.kit.IncarnationKitReport;
 import io.genericark.core.kit.KitInService;
 import io.genericark.core.kit.KitVersion;
 import io.genericark.core.rules.ClusterTransaction;
-import io.genericark.core.rules.KitCompatibility;
-import io.genericark.core.rules.Membership;
+import io.genericark.core.rules.Preconditions;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +27,7 @@ final class KitCommands {
     private KitCommands() {}
 
     static void report(ClusterTransaction tx, Command.ReportKits c) {
-        Membership.current(tx, c.node(), c.incarnation());
+        Preconditions.currentNode(tx, c.node(), c.incarnation());
         if (c.report().equals(tx.kits.reported(c.node(), c.incarnation()))) {
             throw RejectedException.stale("{} has already reported its kits", c.node());
         }

@@ -11,9 +11,7 @@ import io.genericark.core.command.RejectedException;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.rules.ClusterTransaction;
-import io.genericark.core.rules.Membership;
-import io.genericark.core.rules.OwnerCommands;
-import io.genericark.core.rules.ResourceCommands;
+import io.genericark.core.rules.Preconditions;
 import io.genericark.core.state.Hierarchies;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +28,7 @@ final class ParameterCommands {
     private ParameterCommands() {}
 
     static void set(ClusterTransaction tx, Command.SetParameters c) {
-        var resource = ResourceCommands.known(tx, c.tag());
+        var resource = Preconditions.knownResource(tx, c.tag());
         set(tx, resource, resource.withParameters(changed(resource.parameters(), c.parameters())));
         tx.info(
                 c.tag(),
@@ -54,8 +52,8 @@ final class ParameterCommands {
     }
 
     static void set(ClusterTransaction tx, Command.SetNodeParameters c) {
-        var resource = ResourceCommands.known(tx, c.tag());
-        Membership.known(tx, c.node());
+        var resource = Preconditions.knownResource(tx, c.tag());
+        Preconditions.knownNode(tx, c.node());
         var own = changed(resource.nodeParameters().getOrDefault(c.node(), new TreeMap<>()), c.parameters());
         set(tx, resource, resource.withNodeParameters(SortedMaps.with(resource.nodeParameters(), c.node(), own)));
         tx.info(
@@ -70,10 +68,10 @@ final class ParameterCommands {
     }
 
     static void unset(ClusterTransaction tx, Command.UnsetParameters c) {
-        var resource = ResourceCommands.known(tx, c.tag());
+        var resource = Preconditions.knownResource(tx, c.tag());
         var on = c.on();
         if (on != null && !resource.nodeParameters().containsKey(on)) {
-            Membership.known(tx, on);
+            Preconditions.knownNode(tx, on);
         }
         var before =
                 on == null ? resource.parameters() : resource.nodeParameters().getOrDefault(on, new TreeMap<>());
@@ -135,7 +133,7 @@ final class ParameterCommands {
         if (owner == null) {
             return Message.of("");
         }
-        var resource = ResourceCommands.known(tx, tag);
+        var resource = Preconditions.knownResource(tx, tag);
         var inForce = placement.parametersOn(owner, resource);
         var configured = resource.parametersOn(owner);
         return names.stream().allMatch(name -> Objects.equals(inForce.get(name), configured.get(name)))
@@ -149,9 +147,9 @@ final class ParameterCommands {
     }
 
     static void report(ClusterTransaction tx, Command.ReportParameters c) {
-        var hierarchy = OwnerCommands.owned(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
+        var hierarchy = Preconditions.ownedHierarchy(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
         var placement = tx.placement(hierarchy);
-        var configured = ResourceCommands.known(tx, c.tag()).parametersOn(c.node());
+        var configured = Preconditions.knownResource(tx, c.tag()).parametersOn(c.node());
         var next = placement.running(c.tag(), c.parameters(), configured);
         if (next.equals(placement)) {
             throw RejectedException.stale("{} has already reported this about {}", c.node(), c.tag());

@@ -7,11 +7,10 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.Failover;
-import io.genericark.core.rules.AutomaticSwitchback;
 import io.genericark.core.rules.ClusterTransaction;
-import io.genericark.core.rules.FailoverLimits;
-import io.genericark.core.rules.Membership;
-import io.genericark.core.rules.ResourceCommands;
+import io.genericark.core.rules.Preconditions;
+import io.genericark.core.rules.candidates.FailoverLimits;
+import io.genericark.core.rules.scheduler.AutomaticSwitchback;
 import io.genericark.core.state.Hierarchies;
 
 /** Changes the {@code PlacementRules}. Nothing that is in service moves because of that. */
@@ -19,7 +18,7 @@ final class PlacementCommands {
     private PlacementCommands() {}
 
     static void setSite(ClusterTransaction tx, Command.SetSite c) {
-        Membership.known(tx, c.node());
+        Preconditions.knownNode(tx, c.node());
         var rules = tx.policies.rules();
         if (rules.siteOf(c.node()).equals(c.site())) {
             throw c.site().isEmpty()
@@ -41,7 +40,7 @@ final class PlacementCommands {
     }
 
     static void setFailover(ClusterTransaction tx, Command.SetFailover c) {
-        ResourceCommands.known(tx, c.tag());
+        Preconditions.knownResource(tx, c.tag());
         var rules = tx.policies.rules();
         if (rules.failoverOf(c.tag()).equals(c.policy())) {
             throw RejectedException.stale("{} has this failover policy already", c.tag());

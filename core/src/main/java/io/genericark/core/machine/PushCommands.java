@@ -7,7 +7,7 @@ import io.genericark.core.command.RejectedException;
 import io.genericark.core.kit.PushRules;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.core.rules.ClusterTransaction;
-import io.genericark.core.rules.Membership;
+import io.genericark.core.rules.Preconditions;
 import io.genericark.core.state.Feature;
 import java.util.TreeMap;
 
@@ -21,8 +21,8 @@ final class PushCommands {
         if (problem != null) {
             throw RejectedException.because(problem);
         }
-        Membership.known(tx, c.from());
-        c.to().forEach(node -> Membership.known(tx, node));
+        Preconditions.knownNode(tx, c.from());
+        c.to().forEach(node -> Preconditions.knownNode(tx, node));
         var number = tx.kits.pushes() + 1;
         var kit = new PushedKit(c.name(), number, c.from(), c.to(), c.files(), tx.atMillis);
         var next = new TreeMap<>(tx.kits.pushed());

@@ -6,8 +6,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.OwnerCommands;
-import io.genericark.core.rules.PlacementRetries;
+import io.genericark.core.rules.candidates.PlacementRetries;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
@@ -43,7 +42,7 @@ public final class Reboots {
                 && own.mode() == NodeMode.ONLINE
                 && nodes(state, hierarchy).equals(List.of(node))
                 && state.anyWanted(hierarchy)
-                && !OwnerCommands.inService(state, hierarchy, node)
+                && !Hierarchies.isInService(state, hierarchy, node)
                 && resources(state, hierarchy).allMatch(resource -> resource.monitoring() == Monitoring.ON);
     }
 
@@ -77,7 +76,7 @@ public final class Reboots {
 
     /** Whether the whole hierarchy of this resource is in service on the node. */
     public static boolean isInService(ClusterState state, Tag tag, NodeId node) {
-        return OwnerCommands.inService(state, Hierarchies.of(state, tag), node);
+        return Hierarchies.isInService(state, Hierarchies.of(state, tag), node);
     }
 
     /** The nodes to which all resources of a hierarchy are extended. */

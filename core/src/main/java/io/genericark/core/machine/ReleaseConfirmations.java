@@ -6,8 +6,8 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.ClusterTransaction;
-import io.genericark.core.rules.Membership;
-import io.genericark.core.rules.UnreleasedResources;
+import io.genericark.core.rules.Preconditions;
+import io.genericark.core.rules.releases.UnreleasedResources;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
@@ -20,7 +20,7 @@ public final class ReleaseConfirmations {
     private ReleaseConfirmations() {}
 
     static void confirm(ClusterTransaction tx, Command.ConfirmReleased c) {
-        var node = Membership.known(tx, c.node());
+        var node = Preconditions.knownNode(tx, c.node());
         if (node.incarnation() != c.incarnation()) {
             throw RejectedException.stale("incarnation {} of {} is over; try again", c.incarnation(), c.node());
         }

@@ -12,13 +12,12 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.placement.ScheduledSwitchover;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.rules.BlockedReleases;
 import io.genericark.core.rules.ClusterTransaction;
-import io.genericark.core.rules.Handovers;
-import io.genericark.core.rules.Maintenance;
-import io.genericark.core.rules.Membership;
-import io.genericark.core.rules.PlannedMoves;
-import io.genericark.core.rules.ResourceCommands;
+import io.genericark.core.rules.Preconditions;
+import io.genericark.core.rules.candidates.Maintenance;
+import io.genericark.core.rules.scheduler.BlockedReleases;
+import io.genericark.core.rules.scheduler.Handovers;
+import io.genericark.core.rules.scheduler.PlannedMoves;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeRole;
 import java.util.SortedMap;
@@ -34,9 +33,9 @@ final class ScheduledSwitchovers {
 
     /** Checks only the configuration: everything else may be different by then. */
     static void schedule(ClusterTransaction tx, Command.ScheduleSwitchover c) {
-        ResourceCommands.known(tx, c.tag());
+        Preconditions.knownResource(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
-        if (Membership.known(tx, c.to()).role() == NodeRole.WITNESS) {
+        if (Preconditions.knownNode(tx, c.to()).role() == NodeRole.WITNESS) {
             throw RejectedException.because("{} cannot take it: {}", c.to(), Message.of("it is a witness"));
         }
         if (!hierarchy.isExtendedTo(c.to(), tx.resources)) {
@@ -52,10 +51,12 @@ final class ScheduledSwitchovers {
     }
 
     static void cancel(ClusterTransaction tx, Command.CancelSwitchover c) {
-        ResourceCommands.known(tx, c.tag());
+        Preconditions.knownResource(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
         var cancelled = forget(tx, hierarchy, _ -> true);
-        if (!PlannedMoves.maybeCancel(tx, hierarchy) && !BlockedReleases.maybeCallOff(tx, hierarchy) && cancelled.isEmpty()) {
+        if (!PlannedMoves.maybeCancel(tx, hierarchy)
+                && !BlockedReleases.maybeCallOff(tx, hierarchy)
+                && cancelled.isEmpty()) {
             var placement = tx.placement(hierarchy);
             if (placement.phase() == Phase.RELEASING
                     && !placement.release().blocked().isEmpty()) {
@@ -76,7 +77,7 @@ final class ScheduledSwitchovers {
     }
 
     static void due(ClusterTransaction tx, Command.SwitchoverDue c) {
-        Membership.current(tx, c.node(), c.incarnation());
+        Preconditions.currentNode(tx, c.node(), c.incarnation());
         var due = tx.policies.switchovers().get(c.tag());
         if (due == null || due.since() != c.since() || !due.waits()) {
             throw RejectedException.stale("{} does not wait for that time any more", c.tag());
@@ -116,7 +117,7 @@ final class ScheduledSwitchovers {
         }
         var doubt = tx.placement(hierarchy).failedOn().containsKey(due.to())
                 ? Message.of("{} failed there", hierarchy.name())
-                : Handovers.doubt(tx.before, hierarchy, Membership.known(tx, due.to()));
+                : Handovers.doubt(tx.before, hierarchy, Preconditions.knownNode(tx, due.to()));
         if (doubt != null && due.overlook() == KitOverride.NOTHING) {
             throw RejectedException.because("{} cannot take it: {}", due.to(), doubt);
         }

@@ -13,19 +13,18 @@ import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlannedMove.Kind;
 import io.genericark.core.resource.DesiredState;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.rules.AutomaticSwitchback;
-import io.genericark.core.rules.BlockedReleases;
-import io.genericark.core.rules.Candidates;
 import io.genericark.core.rules.ClusterTransaction;
-import io.genericark.core.rules.FailoverLimits;
-import io.genericark.core.rules.Fences;
-import io.genericark.core.rules.Handovers;
-import io.genericark.core.rules.KitCompatibility;
-import io.genericark.core.rules.Maintenance;
-import io.genericark.core.rules.Membership;
-import io.genericark.core.rules.PlannedMoves;
-import io.genericark.core.rules.ResourceCommands;
-import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.rules.Preconditions;
+import io.genericark.core.rules.candidates.Candidates;
+import io.genericark.core.rules.candidates.FailoverLimits;
+import io.genericark.core.rules.candidates.KitCompatibility;
+import io.genericark.core.rules.candidates.Maintenance;
+import io.genericark.core.rules.releases.FencedNodes;
+import io.genericark.core.rules.scheduler.AutomaticSwitchback;
+import io.genericark.core.rules.scheduler.BlockedReleases;
+import io.genericark.core.rules.scheduler.Handovers;
+import io.genericark.core.rules.scheduler.PlannedMoves;
+import io.genericark.core.rules.services.UnprotectedServices;
 import io.genericark.core.state.Hierarchies;
 
 /** Restore, remove, restart and switchover on request, and clearing failures. */
@@ -33,7 +32,7 @@ final class ServiceCommands {
     private ServiceCommands() {}
 
     static void restore(ClusterTransaction tx, Command.Restore c) {
-        ResourceCommands.known(tx, c.tag());
+        Preconditions.knownResource(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
         var placement = tx.placement(hierarchy);
         if (c.on() != null) {
@@ -51,7 +50,7 @@ final class ServiceCommands {
             }
         }
         for (var tag : Hierarchies.withDescendants(tx.state(), c.tag())) {
-            tx.resource(ResourceCommands.known(tx, tag).withGoal(DesiredState.IN_SERVICE));
+            tx.resource(Preconditions.knownResource(tx, tag).withGoal(DesiredState.IN_SERVICE));
         }
         tx.asked.addAll(hierarchy.members());
         FailoverLimits.requested(tx, hierarchy);
@@ -75,9 +74,9 @@ final class ServiceCommands {
     }
 
     static void remove(ClusterTransaction tx, Command.Remove c) {
-        ResourceCommands.known(tx, c.tag());
+        Preconditions.knownResource(tx, c.tag());
         for (var tag : Hierarchies.withAncestors(tx.state(), c.tag())) {
-            tx.resource(ResourceCommands.known(tx, tag).withGoal(DesiredState.OUT_OF_SERVICE));
+            tx.resource(Preconditions.knownResource(tx, tag).withGoal(DesiredState.OUT_OF_SERVICE));
         }
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
         ReleaseConfirmations.asked(tx, hierarchy);
@@ -90,7 +89,7 @@ final class ServiceCommands {
 
     /** @param reason in place of the command's, which is always the text of a user */
     public static void switchover(ClusterTransaction tx, Command.Switchover c, Kind kind, Message reason) {
-        ResourceCommands.known(tx, c.tag());
+        Preconditions.knownResource(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
         UnprotectedServices.requireProtected(tx, hierarchy, c.tag());
         var placement = tx.placement(hierarchy);
@@ -110,7 +109,7 @@ final class ServiceCommands {
         if (placement.phase() == Phase.PLACED && c.to().equals(placement.owner())) {
             throw RejectedException.stale("{} is on {} already", c.tag(), c.to());
         }
-        var health = Membership.known(tx, c.to()).health();
+        var health = Preconditions.knownNode(tx, c.to()).health();
         if (health.sick() && c.overlook() == KitOverride.NOTHING) {
             throw RejectedException.because(
                     "{}; to move the service there all the same, use --force",
@@ -139,7 +138,7 @@ final class ServiceCommands {
 
     /** Restarts a hierarchy: its owner gets it again after the release, unless that node can no longer take it. */
     static void restart(ClusterTransaction tx, Command.Restart c) {
-        ResourceCommands.known(tx, c.tag());
+        Preconditions.knownResource(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
         UnprotectedServices.requireProtected(tx, hierarchy, c.tag());
         var placement = tx.placement(hierarchy);
@@ -171,7 +170,7 @@ final class ServiceCommands {
     }
 
     static void clearFailures(ClusterTransaction tx, Command.ClearFailures c) {
-        ResourceCommands.known(tx, c.tag());
+        Preconditions.knownResource(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
         tx.asked.addAll(hierarchy.members());
         tx.placement(hierarchy, p -> askedAgain(p, Message.of("failures were cleared")));
@@ -190,8 +189,8 @@ final class ServiceCommands {
 
     private static void requireCandidate(
             ClusterTransaction tx, Hierarchy hierarchy, NodeId node, KitOverride kitOverride) {
-        Membership.known(tx, node);
-        var inability = Candidates.inability(Fences.assumingFenced(tx.state()), hierarchy, node);
+        Preconditions.knownNode(tx, node);
+        var inability = Candidates.inability(FencedNodes.assumingFenced(tx.state()), hierarchy, node);
         if (inability != null) {
             throw RejectedException.because("{} cannot take it: {}", node, inability);
         }

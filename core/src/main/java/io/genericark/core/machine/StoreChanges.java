@@ -7,9 +7,9 @@ import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.rules.ClusterTransaction;
-import io.genericark.core.rules.Membership;
-import io.genericark.core.rules.StoreCommands;
-import io.genericark.core.rules.VoterChanges;
+import io.genericark.core.rules.Preconditions;
+import io.genericark.core.rules.membership.StoreCommands;
+import io.genericark.core.rules.membership.VoterChanges;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.core.state.StoreChange;
@@ -68,7 +68,7 @@ final class StoreChanges {
     }
 
     static void answer(ClusterTransaction tx, Command.AnswerStore answer) {
-        Membership.current(tx, answer.node(), answer.incarnation());
+        Preconditions.currentNode(tx, answer.node(), answer.incarnation());
         var pending = tx.reconfiguration.store();
         if (pending == null
                 || !pending.id().equals(answer.id())

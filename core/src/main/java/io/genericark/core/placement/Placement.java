@@ -76,6 +76,11 @@ public record Placement(
         return node.equals(owner) && incarnation == nodeIncarnation;
     }
 
+    /** True when this node left the hierarchy running, and has no lease for it yet. */
+    public boolean isUnprotectedOn(NodeId node) {
+        return phase == Phase.UNPROTECTED && node.equals(owner);
+    }
+
     /** The parameters that the resource runs with on this node, or would be restored with there. */
     public SortedMap<String, String> parametersOn(NodeId node, Resource resource) {
         var earlier = node.equals(owner) ? restoredWith.get(resource.tag()) : null;

@@ -5,7 +5,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.replication.Replication;
 import io.genericark.core.resource.DataState;
-import io.genericark.core.rules.ReplicationForecast;
+import io.genericark.core.rules.data.ReplicationForecast;
 import io.genericark.core.state.ClusterState;
 import java.util.List;
 import java.util.Locale;

@@ -333,7 +333,8 @@ public final class ReplicaReconciler {
         standbys.remove(self);
         report = null;
         var readable = asked.has(Feature.REPLAY_POSITIONS) ? seen : seen.withoutReplay();
-        leading.checked(asked.replicationOf(tag), standbys, readable, now).ifPresent(pending -> report(asked, pending, now));
+        leading.checked(asked.replicationOf(tag), standbys, readable, now)
+                .ifPresent(pending -> report(asked, pending, now));
         succeeded(warning, now + (leading.isUnsettled() ? 2 * SOON_NANOS : LEAD_NANOS));
         promisesTooLittle = seen.acknowledgers().count()
                 < asked.replicationOf(tag).acknowledgers().count();

@@ -50,21 +50,21 @@ public final class ClusterTransaction {
     public final long atMillis;
     private final Set<Safeguard> safeguards;
     public String cluster;
-    Timing timing;
+    public Timing timing;
     public long epoch;
-    long votersVersion;
-    final SortedSet<NodeId> votersConfirmed;
+    public long votersVersion;
+    public final SortedSet<NodeId> votersConfirmed;
     public final SortedMap<NodeId, ClusterNode> nodes;
     public PersistentMap<Tag, Resource> resources;
     private SortedSet<Dependency> dependencies;
     public PersistentMap<Tag, Placement> placements;
-    PersistentMap<Tag, SortedMap<NodeId, ResourceStatus>> states;
-    PersistentMap<Tag, DataCopies> data;
-    PersistentMap<Tag, Replication> replication;
-    PersistentMap<Tag, LastOwner> lastOwners;
+    public PersistentMap<Tag, SortedMap<NodeId, ResourceStatus>> states;
+    public PersistentMap<Tag, DataCopies> data;
+    public PersistentMap<Tag, Replication> replication;
+    public PersistentMap<Tag, LastOwner> lastOwners;
     public ClusterKits kits;
     public Drills drills;
-    Preflights preflights;
+    public Preflights preflights;
     public Reconfiguration reconfiguration;
     public int formatLevel;
     public PlacementPolicies policies;
@@ -72,7 +72,7 @@ public final class ClusterTransaction {
     public @Nullable ClusterStore store;
 
     @Nullable
-    Fencing fencing;
+    public Fencing fencing;
 
     /** The hierarchies that are settled after this command. */
     public Scope scope = Scope.ALL;
@@ -81,16 +81,16 @@ public final class ClusterTransaction {
     public final SortedSet<Tag> asked = new TreeSet<>();
 
     /** Nodes that do not run, as confirmed by an operator or a fence device. */
-    final SortedSet<NodeId> surelyOff = new TreeSet<>();
+    public final SortedSet<NodeId> surelyOff = new TreeSet<>();
 
     /** Nodes whose guard has reported the end of all releases. */
-    final SortedSet<NodeId> released = new TreeSet<>();
+    public final SortedSet<NodeId> released = new TreeSet<>();
 
     /** Hierarchies for which the time of their {@link Countdown} is over. */
     final SortedSet<Tag> due = new TreeSet<>();
 
     /** The countdowns that go on after this command. */
-    final SortedMap<Tag, Countdown> countdowns = new TreeMap<>();
+    public final SortedMap<Tag, Countdown> countdowns = new TreeMap<>();
 
     /** The administrator whose command is being applied; empty for commands of nodes, and for what follows from a command. */
     public String askedBy = "";
@@ -166,7 +166,7 @@ public final class ClusterTransaction {
     }
 
     /** The number of voters that form a majority now. */
-    int majority() {
+    public int majority() {
         return ClusterState.majority(nodes.size(), store);
     }
 
@@ -188,7 +188,7 @@ public final class ClusterTransaction {
         return events;
     }
 
-    ClusterNode node(NodeId id) {
+    public ClusterNode node(NodeId id) {
         var found = nodes.get(id);
         if (found == null) {
             throw new IllegalStateException("no such node: " + id);
@@ -196,7 +196,7 @@ public final class ClusterTransaction {
         return found;
     }
 
-    void node(ClusterNode next) {
+    public void node(ClusterNode next) {
         nodes.put(next.id(), next);
     }
 
@@ -230,19 +230,19 @@ public final class ClusterTransaction {
         placement(hierarchy, change.apply(placement(hierarchy)));
     }
 
-    Replication replicationOf(Tag tag) {
+    public Replication replicationOf(Tag tag) {
         return replication.getOrDefault(tag, Replication.NONE);
     }
 
-    void replication(Tag tag, Replication next) {
+    public void replication(Tag tag, Replication next) {
         replication = next.equals(Replication.NONE) ? replication.without(tag) : replication.with(tag, next);
     }
 
-    void status(Tag tag, NodeId node, ResourceState state, String note) {
+    public void status(Tag tag, NodeId node, ResourceState state, String note) {
         status(tag, node, state, has(Feature.MESSAGE_CODES) ? Message.of(note) : LegacyTexts.read(note), atMillis);
     }
 
-    void status(Tag tag, NodeId node, ResourceState state, Message note, long sinceMillis) {
+    public void status(Tag tag, NodeId node, ResourceState state, Message note, long sinceMillis) {
         states = states.with(
                 tag,
                 SortedMaps.with(
@@ -252,10 +252,10 @@ public final class ClusterTransaction {
     }
 
     /** What the node left running stays as it was last reported. */
-    void forgetStatuses(NodeId node) {
+    public void forgetStatuses(NodeId node) {
         var state = state();
         for (var tag : state.states().keySet()) {
-            if (!UnprotectedServices.isOn(state.placementOf(tag), node)) {
+            if (!state.placementOf(tag).isUnprotectedOn(node)) {
                 states = states.with(tag, SortedMaps.without(states.getOrDefault(tag, new TreeMap<>()), node));
             }
         }
@@ -269,7 +269,7 @@ public final class ClusterTransaction {
         addEvent(Severity.WARNING, subject, Message.of(id, values));
     }
 
-    void error(Object subject, MessageId id, @Nullable Object... values) {
+    public void error(Object subject, MessageId id, @Nullable Object... values) {
         addEvent(Severity.ERROR, subject, Message.of(id, values));
     }
 

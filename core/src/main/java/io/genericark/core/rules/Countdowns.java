@@ -12,7 +12,7 @@ import io.genericark.core.resource.Hierarchy;
  */
 public final class Countdowns {
     /** How far a countdown is. */
-    enum Stage {
+    public enum Stage {
         BEGUN,
         RUNNING,
         OVER
@@ -21,7 +21,7 @@ public final class Countdowns {
     private Countdowns() {}
 
     /** Keeps the countdown of this hierarchy running, or starts it. */
-    static Stage proceed(ClusterTransaction tx, Hierarchy hierarchy, NodeId node, long number, long millis) {
+    public static Stage proceed(ClusterTransaction tx, Hierarchy hierarchy, NodeId node, long number, long millis) {
         var key = hierarchy.key();
         var known = tx.before.policies().countdowns().get(key);
         if (known == null || !known.isFor(node, number, millis)) {
@@ -36,7 +36,7 @@ public final class Countdowns {
     }
 
     public static void expire(ClusterTransaction tx, Command.CountdownOver c) {
-        Membership.current(tx, c.node(), c.incarnation());
+        Preconditions.currentNode(tx, c.node(), c.incarnation());
         var countdown = tx.before.policies().countdowns().get(c.tag());
         if (countdown == null || countdown.since() != c.since()) {
             throw RejectedException.stale("{} does not wait for that time any more", c.tag());

@@ -1,6 +1,10 @@
 /**
- * The rules that several commands share: which nodes are lost, which node owns a hierarchy, and what a restore waits
- * for. A rule changes a {@link ClusterTransaction}. Read first: {@link Membership}, then {@link PlacementScheduler}.
+ * The rules by which a committed command changes the replicated state. This package has what all of them use: the
+ * {@link ClusterTransaction} that they change, and the {@link Preconditions} that they check first.
+ *
+ * <p>Each subject has a package, which uses only those before it: {@code releases}, {@code candidates}, {@code data},
+ * {@code fencing}, {@code scheduler}, {@code services} and {@code membership}. Read first: {@code
+ * membership.Membership}, then {@code scheduler.PlacementScheduler}.
  */
 @org.jspecify.annotations.NullMarked
 package io.genericark.core.rules;

@@ -1,5 +1,6 @@
 package io.genericark.core.state;
 
+import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.DependencyGraph;
@@ -91,5 +92,18 @@ public final class Hierarchies {
     /** The resource and everything that needs it, directly or not. */
     public static SortedSet<Tag> withAncestors(ClusterState state, Tag tag) {
         return DependencyGraph.reach(tag, t -> parents(state, t));
+    }
+
+    /** True when everything of the hierarchy that is wanted is in service on this node. */
+    public static boolean isInService(ClusterState state, Hierarchy hierarchy, NodeId node) {
+        for (var tag : hierarchy.members()) {
+            var resource = state.resources().get(tag);
+            if (resource != null
+                    && resource.wanted()
+                    && !state.statusOf(tag, node).state().inService()) {
+                return false;
+            }
+        }
+        return true;
     }
 }

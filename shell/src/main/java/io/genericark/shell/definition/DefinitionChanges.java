@@ -5,7 +5,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

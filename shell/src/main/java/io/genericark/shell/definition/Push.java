@@ -4,7 +4,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import java.util.Collections;
 import java.util.Set;
 import java.util.SortedSet;

@@ -12,7 +12,7 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
-import io.genericark.core.rules.ReplicationForecast;
+import io.genericark.core.rules.data.ReplicationForecast;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.ArrayList;

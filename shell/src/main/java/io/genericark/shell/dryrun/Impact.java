@@ -9,9 +9,9 @@ import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Monitoring;
-import io.genericark.core.rules.Candidates;
-import io.genericark.core.rules.DataCommands;
-import io.genericark.core.rules.FailoverLimits;
+import io.genericark.core.rules.candidates.Candidates;
+import io.genericark.core.rules.candidates.CopyObstacles;
+import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
@@ -82,7 +82,7 @@ public record Impact(Kind kind, Tag service) {
         var kinds = new ArrayList<Kind>();
         if (known.stream()
                 .anyMatch(tag -> !owner.equals(before.placementOf(tag).owner())
-                        && DataCommands.obstacle(before, Hierarchies.of(before, tag), owner) != null)) {
+                        && CopyObstacles.of(before, Hierarchies.of(before, tag), owner) != null)) {
             kinds.add(Kind.OLD_COPY);
         }
         if (!owner.equals(before.placementOf(hierarchy.key()).owner())
@@ -139,7 +139,7 @@ public record Impact(Kind kind, Tag service) {
 
     /** Whether a standby has current data. A paused node whose copy is not current is no standby that a command could take away. */
     private static boolean hasCurrentStandby(ClusterState state, Hierarchy hierarchy) {
-        return standbys(state, hierarchy).anyMatch(node -> DataCommands.obstacle(state, hierarchy, node.id()) == null);
+        return standbys(state, hierarchy).anyMatch(node -> CopyObstacles.of(state, hierarchy, node.id()) == null);
     }
 
     private static Stream<ClusterNode> standbys(ClusterState state, Hierarchy hierarchy) {

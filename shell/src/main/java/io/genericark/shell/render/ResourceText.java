@@ -8,7 +8,7 @@ import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
-import io.genericark.core.rules.FailoverLimits;
+import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Names;

@@ -8,7 +8,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.OperationId;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.process.SystemErrors;
 import io.genericark.shell.view.ClusterSnapshot;

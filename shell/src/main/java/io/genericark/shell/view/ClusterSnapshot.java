@@ -11,7 +11,7 @@ import io.genericark.core.health.Problem;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.kitclient.plugins.PluginFiles;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.health.FencingProblems;
 import io.genericark.core.health.Problem;
-import io.genericark.core.rules.Fences;
+import io.genericark.core.rules.fencing.Fences;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.Fencing;
 import io.genericark.core.state.FencingMode;

@@ -4,7 +4,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.KitInService;
 import io.genericark.core.kit.KitVersion;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterNode;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,7 +7,7 @@ import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Timing;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.FencingSettings;
 import java.util.ArrayList;
 import java.util.Collection;

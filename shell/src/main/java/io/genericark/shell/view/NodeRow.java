@@ -5,7 +5,6 @@ import io.genericark.core.DurationText;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.placement.Phase;
-import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
@@ -71,7 +70,7 @@ public record NodeRow(
         return Hierarchies.all(snapshot.state()).stream()
                 .filter(hierarchy -> {
                     var placement = snapshot.state().placementOf(hierarchy.key());
-                    var isThere = UnprotectedServices.isOn(placement, node.id())
+                    var isThere = placement.isUnprotectedOn(node.id())
                             || (placement.phase() == Phase.PLACED
                                     && placement.isOwnedBy(node.id(), node.incarnation()));
                     return isThere && snapshot.inService(hierarchy, placement);

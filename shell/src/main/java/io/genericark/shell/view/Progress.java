@@ -16,7 +16,7 @@ import io.genericark.core.resource.CheckVerdict;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.resource.ResourceStatus;
-import io.genericark.core.rules.Elections;
+import io.genericark.core.rules.data.Elections;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import java.util.ArrayList;

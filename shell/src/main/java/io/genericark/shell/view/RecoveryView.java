@@ -9,7 +9,7 @@ import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;

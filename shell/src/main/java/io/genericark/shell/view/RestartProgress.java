@@ -4,7 +4,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.replication.Standby;
-import io.genericark.core.rules.Elections;
+import io.genericark.core.rules.candidates.CopyObstacles;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.MembershipState;
 
@@ -25,7 +25,7 @@ public final class RestartProgress {
             return new Progress.Failed(
                     Message.of("{} does not run, or is in maintenance. Next: ark node list", replica));
         }
-        var obstacle = Elections.obstacle(state, tag, replica);
+        var obstacle = CopyObstacles.ofReplica(state, tag, replica);
         var restarting = new Progress.Going(Message.of("the copy of {} on {} is being restarted", tag, replica));
         var isUnchecked = state.replicationOf(tag).report().standby(replica).link() == Standby.Link.CONNECTING;
         return switch (restart.stage()) {

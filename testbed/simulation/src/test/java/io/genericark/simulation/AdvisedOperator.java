@@ -11,7 +11,7 @@ import io.genericark.core.health.HealthProblems;
 import io.genericark.core.health.Problem;
 import io.genericark.core.node.Activity;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.Maintenance;
+import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.state.Hierarchies;
 import java.util.HashMap;
 import java.util.List;

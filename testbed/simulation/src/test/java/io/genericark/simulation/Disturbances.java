@@ -3,7 +3,7 @@ package io.genericark.simulation;
 import io.genericark.core.NodeId;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.PeerState;
-import io.genericark.core.rules.FailedStops;
+import io.genericark.core.rules.fencing.FailedStops;
 import io.genericark.core.state.ClusterState;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.genericark.simulation;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
-import io.genericark.core.rules.DataCommands;
-import io.genericark.core.rules.FailoverLimits;
+import io.genericark.core.rules.candidates.CopyObstacles;
+import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
@@ -49,7 +49,7 @@ final class FencedForAService implements Invariant {
                         .filter(node -> node.presence() == MembershipState.JOINED)
                         .map(ClusterNode::id)
                         .anyMatch(node -> hierarchy.isExtendedTo(node, state.resources())
-                                && DataCommands.obstacle(state, hierarchy, node) == null
+                                && CopyObstacles.of(state, hierarchy, node) == null
                                 && (node.equals(state.placementOf(tag).next())
                                         || FailoverLimits.obstacle(state, hierarchy, node) == null));
     }

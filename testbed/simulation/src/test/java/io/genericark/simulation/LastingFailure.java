@@ -3,7 +3,7 @@ package io.genericark.simulation;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
-import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;
 import java.util.SortedMap;

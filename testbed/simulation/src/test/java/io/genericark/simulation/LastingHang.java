@@ -3,7 +3,7 @@ package io.genericark.simulation;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.node.LogHealth;
-import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;

@@ -4,7 +4,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
-import io.genericark.core.rules.Recovery;
+import io.genericark.core.rules.membership.Recovery;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.HashSet;

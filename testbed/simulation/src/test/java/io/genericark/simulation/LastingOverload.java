@@ -5,7 +5,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.node.Effect;
 import io.genericark.core.node.StepResult;
 import io.genericark.core.placement.Phase;
-import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;

@@ -4,7 +4,6 @@ import io.genericark.core.NodeId;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.resource.Action;
-import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.FencingMode;
 import java.util.ArrayList;
@@ -109,7 +108,8 @@ final class Machine {
     /** True when something acts here that the cluster does not keep for this machine as unprotected. */
     boolean needsLease() {
         var state = world.log.newest();
-        return acting.all().keySet().stream().anyMatch(tag -> !UnprotectedServices.isOn(state.placementOf(tag), id));
+        return acting.all().keySet().stream()
+                .anyMatch(tag -> !state.placementOf(tag).isUnprotectedOn(id));
     }
 
     @Nullable

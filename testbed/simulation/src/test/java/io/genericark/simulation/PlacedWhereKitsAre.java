@@ -7,7 +7,7 @@ import io.genericark.core.kit.KitVersion;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.rules.FailoverLimits;
+import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.Objects;

@@ -9,7 +9,7 @@ import io.genericark.core.machine.DrillChecks;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;

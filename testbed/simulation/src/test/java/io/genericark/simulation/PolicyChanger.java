@@ -8,7 +8,7 @@ import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.FailoverPolicy;
-import io.genericark.core.rules.FailoverQuestions;
+import io.genericark.core.rules.candidates.FailoverQuestions;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;
 import java.util.TreeSet;

@@ -10,7 +10,7 @@ import io.genericark.core.replication.PrimaryReport;
 import io.genericark.core.replication.Replication;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.Standby;
-import io.genericark.core.rules.FailoverLimits;
+import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.Comparator;

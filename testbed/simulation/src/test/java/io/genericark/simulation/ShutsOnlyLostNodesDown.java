@@ -1,7 +1,7 @@
 package io.genericark.simulation;
 
 import io.genericark.core.NodeId;
-import io.genericark.core.rules.Fences;
+import io.genericark.core.rules.fencing.Fences;
 import io.genericark.core.state.ClusterState;
 import java.util.HashSet;
 import java.util.Set;

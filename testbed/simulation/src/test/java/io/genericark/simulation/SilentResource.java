@@ -4,7 +4,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.LocalState;
 import io.genericark.core.resource.Action;
-import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.state.Hierarchies;
 import org.jspecify.annotations.Nullable;
 

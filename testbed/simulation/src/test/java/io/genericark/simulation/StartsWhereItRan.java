@@ -4,7 +4,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Phase;
-import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;

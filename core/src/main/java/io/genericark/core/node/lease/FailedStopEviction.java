@@ -2,7 +2,7 @@ package io.genericark.core.node.lease;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.node.NodeStep;
-import io.genericark.core.rules.FailedStops;
+import io.genericark.core.rules.fencing.FailedStops;
 import io.genericark.core.state.MembershipState;
 
 /**

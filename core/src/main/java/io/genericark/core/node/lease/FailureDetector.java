@@ -10,7 +10,7 @@ import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeStep;
 import io.genericark.core.node.PeerState;
 import io.genericark.core.node.Reachability;
-import io.genericark.core.rules.Membership;
+import io.genericark.core.rules.membership.Membership;
 import io.genericark.core.state.ClusterNode;
 import java.util.ArrayList;
 import java.util.TreeSet;

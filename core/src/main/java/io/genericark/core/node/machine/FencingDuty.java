@@ -8,8 +8,8 @@ import io.genericark.core.node.FencingOrder;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeStep;
 import io.genericark.core.node.NodeView;
-import io.genericark.core.rules.Fences;
-import io.genericark.core.rules.FencingNeed;
+import io.genericark.core.rules.fencing.Fences;
+import io.genericark.core.rules.fencing.FencingNeed;
 import io.genericark.core.state.Fence;
 import io.genericark.core.state.MembershipState;
 import java.util.ArrayList;
@@ -93,7 +93,9 @@ final class FencingDuty {
             return;
         }
         fencing.fences().forEach((node, fence) -> {
-            if (fence.attempt() == null && step.self.equals(Fences.fencingNode(step.cluster, node)) && isDue(step, node)) {
+            if (fence.attempt() == null
+                    && step.self.equals(Fences.fencingNode(step.cluster, node))
+                    && isDue(step, node)) {
                 proposeAttempt(step, node, fence);
             }
         });

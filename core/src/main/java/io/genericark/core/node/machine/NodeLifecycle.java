@@ -18,10 +18,10 @@ import io.genericark.core.node.lease.FailureDetector;
 import io.genericark.core.node.lease.StoreLease;
 import io.genericark.core.node.resources.Adoption;
 import io.genericark.core.node.resources.UnprotectedStop;
-import io.genericark.core.rules.Elections;
-import io.genericark.core.rules.Fences;
-import io.genericark.core.rules.UnprotectedServices;
-import io.genericark.core.rules.UnreleasedResources;
+import io.genericark.core.rules.data.Elections;
+import io.genericark.core.rules.fencing.Fences;
+import io.genericark.core.rules.releases.UnreleasedResources;
+import io.genericark.core.rules.services.UnprotectedServices;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.MembershipState;
 import java.util.ArrayList;
@@ -163,9 +163,7 @@ final class NodeLifecycle {
             UnprotectedStop.proposeReleased(step, UnprotectedStop.removed(step));
         } else if (step.activity == Activity.UNPROTECTED && step.ownsAnyHierarchy()) {
             UnprotectedStop.releaseNeverStarted(step);
-        } else if (!step.ownsAnyHierarchy()
-                && !Elections.isAnswerDue(step.cluster, node)
-                ) {
+        } else if (!step.ownsAnyHierarchy() && !Elections.isAnswerDue(step.cluster, node)) {
             StoreLease.beginHandOver(step);
             if (StoreLease.mayLeave(step)) {
                 step.ask(new Command.Leave(step.self, step.incarnation));

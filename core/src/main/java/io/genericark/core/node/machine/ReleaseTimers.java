@@ -3,7 +3,7 @@ package io.genericark.core.node.machine;
 import io.genericark.core.command.Command;
 import io.genericark.core.node.NodeStep;
 import io.genericark.core.placement.Placement;
-import io.genericark.core.rules.PendingReleases;
+import io.genericark.core.rules.releases.PendingReleases;
 import io.genericark.core.state.Scope;
 import java.util.TreeMap;
 

@@ -4,7 +4,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.node.NodeStep;
 import io.genericark.core.node.RetryPause;
 import io.genericark.core.placement.Placement;
-import io.genericark.core.rules.PlacementRetries;
+import io.genericark.core.rules.candidates.PlacementRetries;
 import java.util.TreeMap;
 
 /** Times the pause of each hierarchy that waits for a retry, and reports its end; see {@link PlacementRetries}. */

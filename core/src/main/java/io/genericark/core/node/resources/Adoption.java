@@ -17,7 +17,7 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
-import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.rules.services.UnprotectedServices;
 import io.genericark.core.state.MembershipState;
 
 /**

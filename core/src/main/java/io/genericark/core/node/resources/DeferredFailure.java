@@ -7,7 +7,7 @@ import io.genericark.core.node.NodeStep;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.Maintenance;
+import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.state.Hierarchies;
 
 /**

@@ -24,8 +24,7 @@ import io.genericark.core.resource.LocalRecovery;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
-import io.genericark.core.rules.AutomaticSwitchback;
-import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.rules.scheduler.AutomaticSwitchback;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
@@ -74,7 +73,7 @@ public final class ResourceReconciler {
                 hierarchy.members().forEach(tag -> drive(step, tag, placement, strategy));
             }
             report(step, hierarchy, placement);
-        } else if (UnprotectedServices.isOn(placement, step.self)) {
+        } else if (placement.isUnprotectedOn(step.self)) {
             Adoption.takeOver(step, hierarchy, placement);
         } else if (hierarchy.members().stream().anyMatch(t -> !step.local(t).isOut())) {
             step.releaseAll(Severity.WARNING, step.self + " does not own " + hierarchy.name() + " any more");

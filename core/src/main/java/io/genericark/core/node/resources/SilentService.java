@@ -10,7 +10,7 @@ import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.LocalRecovery;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.state.Hierarchies;
 
 /**

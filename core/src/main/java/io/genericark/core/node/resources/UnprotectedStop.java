@@ -16,7 +16,7 @@ import io.genericark.core.node.UnprotectedState;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.rules.services.UnprotectedServices;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import java.util.List;

@@ -23,7 +23,7 @@ import io.genericark.core.kit.PushRules;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.node.checks.DataMonitor;

@@ -8,7 +8,8 @@ import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Timing;
 import io.genericark.core.node.FencingOrder;
-import io.genericark.core.rules.Fences;
+import io.genericark.core.rules.fencing.Fences;
+import io.genericark.core.rules.releases.FencedNodes;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.FencingCheck;
 import io.genericark.kitclient.protocol.FromHost;
@@ -44,7 +45,7 @@ record RequestedFencing(NodeId self, FencingAttempts.Host host, Supplier<NodeRep
             return new AdminReply.Failed(
                     Failure.REFUSED, Message.of("{} cannot shut {} down. Next: ark status", self, node));
         }
-        if (Fences.hasWrongTarget(state, node)) {
+        if (FencedNodes.hasWrongTarget(state, node)) {
             return new AdminReply.Failed(
                     Failure.REFUSED, Message.of("{}. Next: {}", FencingCheck.wrongTarget(node), "ark status"));
         }

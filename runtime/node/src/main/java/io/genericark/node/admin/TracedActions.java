@@ -7,7 +7,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.kitclient.protocol.AnswerText;
 import io.genericark.kitclient.protocol.KitAction;

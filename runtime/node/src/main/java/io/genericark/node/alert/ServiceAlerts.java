@@ -17,7 +17,7 @@ import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.history.OperationResult;
 import io.genericark.core.placement.Placement;
-import io.genericark.core.rules.FailoverQuestions;
+import io.genericark.core.rules.candidates.FailoverQuestions;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;

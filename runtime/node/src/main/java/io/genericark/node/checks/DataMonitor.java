@@ -12,7 +12,7 @@ import io.genericark.core.resource.Action;
 import io.genericark.core.resource.DataCopy;
 import io.genericark.core.resource.DataState;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;

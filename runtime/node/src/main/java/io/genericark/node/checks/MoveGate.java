@@ -6,7 +6,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlannedMove;
-import io.genericark.core.rules.FailedStops;
+import io.genericark.core.rules.fencing.FailedStops;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.node.checks.Streak.Outcome;

@@ -11,7 +11,7 @@ import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeMode;
 import io.genericark.kitclient.protocol.KitAction;

@@ -6,7 +6,7 @@ import io.genericark.api.Preflight.Severity;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.kitclient.protocol.KitInfo;

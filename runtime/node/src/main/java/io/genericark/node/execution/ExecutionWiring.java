@@ -2,7 +2,7 @@ package io.genericark.node.execution;
 
 import io.genericark.core.Tag;
 import io.genericark.core.kit.OperatingSystem;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.guard.Guard;

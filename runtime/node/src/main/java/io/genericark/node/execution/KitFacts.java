@@ -15,7 +15,7 @@ import io.genericark.core.resource.Action;
 import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.PlannedMoves;
+import io.genericark.core.rules.scheduler.PlannedMoves;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;

@@ -11,7 +11,7 @@ import io.genericark.core.node.FencingOrder;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.kitclient.KitHostClient;
 import io.genericark.kitclient.KitHostLaunch;
 import io.genericark.kitclient.KitHostListener;

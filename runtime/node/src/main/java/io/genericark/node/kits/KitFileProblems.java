@@ -4,7 +4,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.kitclient.protocol.RefusedFile;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.genericark.node.membership;
 import io.genericark.admin.AdminReply;
 import io.genericark.consensus.SeededLog;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.Recovery;
+import io.genericark.core.rules.membership.Recovery;
 import io.genericark.core.state.ClusterState;
 import io.genericark.durable.FormationFile;
 import io.genericark.durable.LogOwnership;

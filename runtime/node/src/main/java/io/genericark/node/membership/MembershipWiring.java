@@ -10,7 +10,7 @@ import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.lease.SlowStore;
 import io.genericark.core.node.lease.StoreStatus;
-import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.rules.services.UnprotectedServices;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.MembershipState;
 import io.genericark.durable.FormationFile;

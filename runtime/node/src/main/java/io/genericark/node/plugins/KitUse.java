@@ -5,7 +5,7 @@ import io.genericark.api.ParameterSpec;
 import io.genericark.api.Parameters;
 import io.genericark.core.NodeId;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.kitclient.protocol.KitInfo;

@@ -6,7 +6,7 @@ import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.Tag;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.kitclient.protocol.FromHost;

@@ -10,7 +10,7 @@ import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
-import io.genericark.core.rules.Fences;
+import io.genericark.core.rules.releases.FencedNodes;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.FencingMode;
 import io.genericark.core.state.FencingSettings;
@@ -136,13 +136,13 @@ class FencingMonitorTest implements StrictCheckPort {
         set(FencingMode.AFTER);
         ownFindings = List.of(new Preflight.Finding(Preflight.Severity.ERROR, "instance-id of a", "it is i-1", ""));
         monitor.tick();
-        assertThat(Fences.hasWrongTarget(state, A)).isTrue();
+        assertThat(FencedNodes.hasWrongTarget(state, A)).isTrue();
 
         findings = List.of(new Preflight.Finding(Preflight.Severity.ERROR, "vCenter", "does not answer", ""));
         ownFindings = findings;
         now += Duration.ofMinutes(5).toNanos();
         monitor.tick();
         assertThat(reported()).hasSize(2);
-        assertThat(Fences.hasWrongTarget(state, A)).isFalse();
+        assertThat(FencedNodes.hasWrongTarget(state, A)).isFalse();
     }
 }

@@ -6,7 +6,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.kit.KitVersion;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.NodeRole;
 import io.genericark.process.FileAccess;
 import io.genericark.shell.backup.Backup;

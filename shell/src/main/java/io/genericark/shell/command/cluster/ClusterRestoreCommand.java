@@ -9,7 +9,7 @@ import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.DependencyGraph;
 import io.genericark.core.resource.DesiredState;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.NodeRole;
 import io.genericark.shell.backup.Backup;
 import io.genericark.shell.backup.Backup.SavedKit;

@@ -12,7 +12,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.dryrun.VipDryRun;

@@ -5,7 +5,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.List;

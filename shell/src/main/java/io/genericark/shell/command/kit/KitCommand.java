@@ -5,7 +5,7 @@ import io.genericark.admin.AdminReply.KitList;
 import io.genericark.admin.AdminRequest.PushKit;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.UnpushKit;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.KitCheck;

@@ -7,7 +7,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.EndMode;
 import io.genericark.core.command.Command.SetMode;
-import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.rules.services.UnprotectedServices;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.MembershipState;

@@ -7,7 +7,7 @@ import io.genericark.core.command.Command.ConfirmReleased;
 import io.genericark.core.command.Command.EndMode;
 import io.genericark.core.command.Command.SetMode;
 import io.genericark.core.machine.ReleaseConfirmations;
-import io.genericark.core.rules.NodeModes;
+import io.genericark.core.rules.membership.NodeModes;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.Ark;

@@ -12,7 +12,7 @@ import io.genericark.core.placement.Colocation;
 import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.shell.command.cluster.DefinitionFile;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.LocalKits;

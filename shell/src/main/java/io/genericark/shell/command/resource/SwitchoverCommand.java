@@ -7,7 +7,7 @@ import io.genericark.core.command.Command.CancelSwitchover;
 import io.genericark.core.command.Command.ScheduleSwitchover;
 import io.genericark.core.command.Command.Switchover;
 import io.genericark.core.kit.KitOverride;
-import io.genericark.core.rules.BlockedReleases;
+import io.genericark.core.rules.scheduler.BlockedReleases;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;

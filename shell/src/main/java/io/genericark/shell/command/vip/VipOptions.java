@@ -8,7 +8,7 @@ import io.genericark.aws.vip.topology.TableId;
 import io.genericark.aws.vip.walk.ReachabilityCheck;
 import io.genericark.core.Message;
 import io.genericark.core.Tag;
-import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Lookup;

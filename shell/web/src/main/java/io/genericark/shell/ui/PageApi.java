@@ -10,7 +10,7 @@ import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.FailoverQuestions;
+import io.genericark.core.rules.candidates.FailoverQuestions;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.messages.Language;
 import io.genericark.shell.session.Exit;

@@ -1,0 +1,53 @@
+package io.genericark.core.rules.candidates;
+
+import io.genericark.core.Message;
+import io.genericark.core.MessageId;
+import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.ClusterTransaction;
+import io.genericark.core.rules.Preconditions;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import java.util.Optional;
+
+/**
+ * Retries of a hierarchy that failed on every node that can take it: after a pause, which is twice as long each time.
+ *
+ * <p>The state machine has no clock. The state holds the number of retries, from which the length of the pause follows.
+ * Each node times the pause by its own clock, and the node that is tried first reports its end.
+ */
+public final class PlacementRetries {
+    private PlacementRetries() {}
+
+    /** The node that is tried first after the pause; empty when no retry is pending. */
+    public static Optional<NodeId> first(ClusterState state, Hierarchy hierarchy) {
+        var placement = state.placementOf(hierarchy.key());
+        var failed = placement.phase() == Phase.OUT && !placement.failedOn().isEmpty();
+        return failed
+                        && state.anyWanted(hierarchy)
+                        && !FailoverQuestions.isOpen(state, hierarchy)
+                        && !Maintenance.holdsRetries(state, hierarchy)
+                ? Candidates.best(state, hierarchy, placement.withoutFailures())
+                : Optional.empty();
+    }
+
+    public static void tryAgain(ClusterTransaction tx, Command.TryAgain c) {
+        Preconditions.knownResource(tx, c.tag());
+        Preconditions.currentNode(tx, c.node(), c.incarnation());
+        var hierarchy = Hierarchies.of(tx.before, c.tag());
+        var placement = tx.placement(hierarchy);
+        var same = placement.epoch() == c.epoch() && placement.retries() == c.retries();
+        if ((!same && tx.keeps(Safeguard.RETRY_NAMES_PLACEMENT))
+                || first(tx.state(), hierarchy).isEmpty()) {
+            throw RejectedException.stale("{} is no longer waiting for a retry", c.tag());
+        }
+        var name = hierarchy.name();
+        var seconds = placement.pauseMillis() / 1_000;
+        tx.placement(hierarchy, p -> p.forNextRetry(Message.of("{}; tried again after {} s", p.cause(), seconds)));
+        tx.info(name, MessageId.SERVICE_RETRIED, name, seconds);
+    }
+}

@@ -1,0 +1,77 @@
+package io.genericark.core.rules.candidates;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.kit.OperatingSystem;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterState;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A resource stays with one operating system: its parameters, paths and data do not fit the other. An extension to both is refused. It can
+ * still come about when a node reports its system later; then the resource keeps to the system on which it last ran.
+ */
+public final class SystemAffinity {
+    private SystemAffinity() {}
+
+    /** Why the resource does not fit the system of this node; null when it does, or when that is not known. */
+    static @Nullable Message mismatch(ClusterState state, Resource resource, NodeId node) {
+        var kits = state.kits();
+        var system = kits.systemOf(node);
+        if (system == null || !hasWindows(state)) {
+            return null;
+        }
+        var home = homes(state, resource)
+                .flatMap(each -> Stream.ofNullable(kits.systemOf(each)))
+                .findFirst()
+                .orElse(system);
+        return home == system ? null : Message.of("its operating system is {}, not {}", system.text(), home.text());
+    }
+
+    /** Logs of Linux nodes alone are applied as they always were. */
+    private static boolean hasWindows(ClusterState state) {
+        for (var known : state.kits().onNodes().values()) {
+            if (known.report().system() != OperatingSystem.LINUX) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The nodes that decide the system, in order: the owner, the last owner, then all by priority. */
+    private static Stream<NodeId> homes(ClusterState state, Resource resource) {
+        var last = state.lastOwners().get(resource.tag());
+        var owners = Stream.concat(
+                Stream.ofNullable(state.placementOf(resource.tag()).owner()),
+                last == null ? Stream.empty() : Stream.of(last.node()));
+        return Stream.concat(
+                owners.filter(resource.priorities()::containsKey),
+                resource.priorities().entrySet().stream()
+                        .sorted(Map.Entry.comparingByValue())
+                        .map(Map.Entry::getKey));
+    }
+
+    /** Refuses a resource that is about to be created on, or extended to, a node whose system does not fit its own, or its kit. */
+    public static void require(ClusterState state, Resource resource, NodeId node, Message next) {
+        var mismatch = mismatch(state, resource, node);
+        if (mismatch != null) {
+            throw RejectedException.because(
+                    "{} cannot run on {}: {}. A resource does not span Linux and Windows. Next: {}",
+                    resource.tag(),
+                    node,
+                    mismatch,
+                    next);
+        }
+        var known = state.kits().onNodes().get(node);
+        var kit = KitCompatibility.baseName(resource.kit());
+        if (known != null && hasWindows(state) && !known.report().kits().containsKey(kit)) {
+            var refusal = known.report().system().refusal(kit);
+            if (refusal != null) {
+                throw RejectedException.because("{} cannot run on {}: {}", resource.tag(), node, refusal);
+            }
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.genericark.core.rules.scheduler;
+
+import io.genericark.core.Safeguard;
+import io.genericark.core.Tag;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.rules.ClusterTransaction;
+import io.genericark.core.rules.releases.BlockedStops;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.Scope;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the scheduler visits after a node's report about its hierarchies. Every other command settles all of them.
+ *
+ * <p>The previous command has settled the rest, and the report changes nothing that they depend on. The exceptions are listed in
+ * {@link #unsettled}: a new rule belongs there if it looks at other hierarchies, or may act on what the previous pass has decided.
+ */
+public final class SchedulingScope {
+
+    private SchedulingScope() {}
+
+    /** The hierarchies that the scheduler visits after a report has made its change. */
+    public static Scope afterReport(ClusterTransaction tx) {
+        if (!tx.has(Feature.NARROWED_SCHEDULING)) {
+            return Scope.ALL;
+        }
+        var state = tx.state();
+        var changed = Scope.ofChanges(tx.before, state);
+        return tx.keeps(Safeguard.REPORT_SETTLES_DEPENDENTS)
+                ? changed.plusColocated(state).plus(unsettled(state))
+                : changed;
+    }
+
+    /** Countdowns, elections, planned moves, what a failover policy keeps out of service, what is to leave its node, and what may switch back. */
+    private static List<Tag> unsettled(ClusterState state) {
+        var tags = new ArrayList<>(state.policies().countdowns().keySet());
+        tags.addAll(state.replication().keySet());
+        for (var tag : state.policies().rules().failover().keySet()) {
+            if (state.placementOf(tag).phase() == Phase.OUT) {
+                tags.add(tag);
+            }
+        }
+        Hierarchies.withPlacement(state, placement -> placement.move() != null)
+                .forEach(hierarchy -> tags.add(hierarchy.key()));
+        for (var node : state.nodes().values()) {
+            if (node.health().sick()
+                    || node.mode() == NodeMode.STANDBY
+                    || node.presence() == MembershipState.LEAVING
+                    || BlockedStops.hasAny(state, node.id())) {
+                Hierarchies.withPlacement(state, placement -> node.id().equals(placement.owner()))
+                        .forEach(hierarchy -> tags.add(hierarchy.key()));
+            }
+        }
+        state.resources().forEach((tag, resource) -> {
+            if (AutomaticSwitchback.isPossible(state, resource)) {
+                tags.add(tag);
+            }
+        });
+        return tags;
+    }
+}
