@@ -85,19 +85,19 @@ public final class ArkMain {
 
     private static int scriptFile(List<String> args) throws IOException {
         if (args.size() != 2) {
-            Machine.tell(Message.of("-f takes one file of commands: ark -f FILE"));
+            Machine.printErr(Message.of("-f takes one file of commands: ark -f FILE"));
             return Exit.USAGE.code();
         }
         var file = Path.of(args.getLast());
         if (!Files.isReadable(file)) {
-            Machine.tell(Message.of("cannot read {}. Check that it exists and that you may read it", file));
+            Machine.printErr(Message.of("cannot read {}. Check that it exists and that you may read it", file));
             return Exit.NOT_FOUND.code();
         }
         try {
             return script(new StringReader(
                     TextFile.read(file))); // complete, so that a garbled line further down runs nothing
         } catch (UnknownEncodingException e) {
-            Machine.tell(Message.of(e));
+            Machine.printErr(Message.of(e));
             return Exit.USAGE.code();
         }
     }
@@ -114,7 +114,7 @@ public final class ArkMain {
         try {
             return new LineRunner(console, System.getenv()).script(new BufferedReader(commands), Machine::exitCode);
         } catch (CharacterCodingException e) {
-            Machine.tell(Message.of(
+            Machine.printErr(Message.of(
                     "the rest of standard input is not UTF-8. Next: iconv -f ENCODING -t UTF-8 FILE | ark -"));
             return Exit.USAGE.code();
         }

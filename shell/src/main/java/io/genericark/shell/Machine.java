@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 final class Machine {
     private static final int USUAL_WIDTH = 80;
     private static final StandardOutput OUT =
-            new StandardOutput(new FileOutputStream(FileDescriptor.out), Machine::tell);
+            new StandardOutput(new FileOutputStream(FileDescriptor.out), Machine::printErr);
 
     private Machine() {}
 
@@ -54,7 +54,7 @@ final class Machine {
         return OUT.exitCode(returned);
     }
 
-    static void tell(Message error) {
+    static void printErr(Message error) {
         var err = writer(System.err);
         err.println("ark: " + Language.of(System.getenv()).text(error));
         err.flush();

@@ -136,7 +136,7 @@ final class ClusterTexts {
                         0),
                 arguments("/shell/src/|/runtime/(admin|node)/", "new (AdminReply\\.)?Failed", 1, 1),
                 arguments("/runtime/admin/", "new (Later|Never)", 0, 1),
-                arguments("/shell/src/", "(questions\\.say|until|.*\\.(ask|unchanged)|new Progress\\.\\w+)", 0, 0),
+                arguments("/shell/src/", "(questions\\.print|until|.*\\.(ask|unchanged)|new Progress\\.\\w+)", 0, 0),
                 arguments("/shell/src/", ".*\\.vouched", 3, 3),
                 arguments("/shell/src/", "new Finding", 2, 3),
                 arguments("/InitReport", "new Step", 0, 0),
@@ -148,7 +148,7 @@ final class ClusterTexts {
 
     /** The messages that have no values. {@link MessageCatalogueTest} checks the others. */
     static List<Text> phrases() {
-        var calls = "Message\\.of|page\\.say|Exit\\.\\w+\\.failure|(ark\\.)?(tell|say)";
+        var calls = "Message\\.of|page\\.translate|Exit\\.\\w+\\.failure|(ark\\.)?(printErr|translate)";
         return arguments("/(core|shell|shell/[a-z]+)/src/", calls, 0, 0).stream()
                 .filter(each -> !each.text().contains("{}") && !each.text().contains(SourceTexts.VALUE))
                 .toList();

@@ -57,25 +57,25 @@ final class Machines implements AutoCloseable {
 
     /** Returns when all of them have booted. */
     void on(String... names) throws IOException {
-        tell("on " + String.join(" ", names));
+        send("on " + String.join(" ", names));
     }
 
     /** Boots a machine that is off in QEMU, and returns at once. Other machines reach it by ssh. */
     void emulate(String name) throws IOException {
-        tell("emulate " + name);
+        send("emulate " + name);
     }
 
     /** Shuts a machine down as its administrator would. */
     void off(String name) throws IOException {
-        tell("off " + name);
+        send("off " + name);
     }
 
     /** Everything in it ends at once; only its disk is left. */
     void unplug(String name) throws IOException {
-        tell("unplug " + name);
+        send("unplug " + name);
     }
 
-    private void tell(String command) throws IOException {
+    private void send(String command) throws IOException {
         commands.write(command + "\n");
         commands.flush();
         assertThat(replies.readLine()).as(Files.readString(errors)).isEqualTo(command);

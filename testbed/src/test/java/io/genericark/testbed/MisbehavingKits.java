@@ -215,7 +215,7 @@ final class MisbehavingKits implements AutoCloseable {
                     begun.add(misdeed);
                     arm(misdeed);
                 }
-                if (begun.contains(misdeed) && isTold(misdeed, events)) {
+                if (begun.contains(misdeed) && isReported(misdeed, events)) {
                     untold.remove(misdeed);
                     Files.deleteIfExists(armed(misdeed));
                 }
@@ -239,7 +239,7 @@ final class MisbehavingKits implements AutoCloseable {
                 .toList();
     }
 
-    private boolean isTold(Misdeed misdeed, List<String> events) {
+    private boolean isReported(Misdeed misdeed, List<String> events) {
         return misdeed.forks()
                 ? Files.exists(daemons(misdeed))
                 : events.stream().anyMatch(misdeed::isToldBy);

@@ -42,7 +42,7 @@ record Commands(List<String> before, List<Path> directories) {
     /** A command that has finished by itself. */
     record Ended(int exit, String out, String err) {
         /** The command's output in one line, or its exit code if it printed nothing. */
-        String said() {
+        String outputLine() {
             String text = (err + " " + out).strip().replaceAll("\\s+", " ");
             return text.isEmpty() ? "exit code " + exit : text;
         }

@@ -65,14 +65,14 @@ final class Examination {
     private void program(String name) {
         try {
             Ended version = commands.run(call("the program " + name), name, name.equals("sysctl") ? "--version" : "-V");
-            boolean right = version.said().contains(name.equals("arping") ? "iputils" : "");
+            boolean right = version.outputLine().contains(name.equals("arping") ? "iputils" : "");
             findings.add(
                     right
-                            ? new Finding(Severity.OK, "the program " + name, version.said(), "")
+                            ? new Finding(Severity.OK, "the program " + name, version.outputLine(), "")
                             : new Finding(
                                     Severity.ERROR,
                                     "the program " + name,
-                                    "it is not the one from iputils: " + version.said(),
+                                    "it is not the one from iputils: " + version.outputLine(),
                                     "install the package " + Commands.packageOf(name)));
         } catch (KitException e) {
             found(e);
@@ -84,11 +84,11 @@ final class Examination {
         try {
             Ended ended = commands.run(call(what), "ip", "addr", "del", NOBODYS, "dev", "lo");
             findings.add(
-                    ended.said().contains("not permitted")
+                    ended.outputLine().contains("not permitted")
                             ? new Finding(
                                     Severity.ERROR,
                                     what,
-                                    "the kernel refused it: " + ended.said(),
+                                    "the kernel refused it: " + ended.outputLine(),
                                     "run ark as root, or with the capabilities CAP_NET_ADMIN and CAP_NET_RAW")
                             : new Finding(Severity.OK, what, "the kernel would allow it", ""));
         } catch (KitException e) {

@@ -40,7 +40,10 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
         Ended ended = commands.run(observe(what), "ip", "-j", "addr", "show");
         if (ended.exit() != 0) {
             throw new KitException(
-                    Kind.BROKEN, what, ended.said(), "check that `ip -j addr` works here (iproute2 4.16 or newer)");
+                    Kind.BROKEN,
+                    what,
+                    ended.outputLine(),
+                    "check that `ip -j addr` works here (iproute2 4.16 or newer)");
         }
         try {
             return LinksJson.read(ended.out());
@@ -68,7 +71,7 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
         }
         Ended ended = commands.run(write(what), "ip", argv.toArray(String[]::new));
         if (ended.exit() != 0) {
-            throw ended.said().matches(".*(File exists|already assigned).*")
+            throw ended.outputLine().matches(".*(File exists|already assigned).*")
                     ? new KitException(Kind.TRANSIENT, what, "it was added in the meantime", "")
                     : refused(what, change.link(), ended);
         }
@@ -80,7 +83,7 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
         String what = place + " was not removed from " + change.link();
         Ended ended = commands.run(write(what), "ip", "addr", "del", place, "dev", change.link());
         boolean gone =
-                ended.said().matches(".*(Cannot assign requested address|ddress not found|Cannot find device).*");
+                ended.outputLine().matches(".*(Cannot assign requested address|ddress not found|Cannot find device).*");
         if (ended.exit() != 0 && !gone) {
             throw refused(what, change.link(), ended);
         }
@@ -191,7 +194,7 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
     }
 
     private static KitException refused(String what, String link, Ended ended) {
-        String said = ended.said();
+        String said = ended.outputLine();
         if (said.matches(".*([Nn]ot permitted|[Pp]ermission denied).*")) {
             return new KitException(
                     Kind.DENIED,

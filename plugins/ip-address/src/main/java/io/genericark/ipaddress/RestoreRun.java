@@ -60,7 +60,7 @@ final class RestoreRun {
             }
         }
         if (api instanceof IpRoute2 linux) {
-            tellNeighbours(linux);
+            announce(linux);
         }
         return takenFrom;
     }
@@ -134,7 +134,7 @@ final class RestoreRun {
 
     private void prepare(IpRoute2 linux, Add change) throws KitException {
         if (ip.isIpv6()) {
-            readyToTell(linux, change.link());
+            enableAnnouncements(linux, change.link());
         } else if (wanted.duplicateCheck() == Check.ON
                 && observed.holding(ip).isEmpty()
                 && hasNeighbours(change.link())) {
@@ -214,7 +214,7 @@ final class RestoreRun {
     }
 
     /** For IPv6, tells the kernel in advance to notify the neighbours as soon as it uses the address. */
-    private void readyToTell(IpRoute2 linux, String link) throws KitException {
+    private void enableAnnouncements(IpRoute2 linux, String link) throws KitException {
         if (wanted.announcements() > 0 && wanted.duplicateCheck() == Check.ON) {
             ctx.gate().check();
             warnOf(() -> linux.announceNewAddresses(link));
@@ -225,7 +225,7 @@ final class RestoreRun {
      * IPv4, also for an address that existed already: the process that added it may have died before the announcement. IPv6 only if it
      * was taken from a lost node, because the kernel announces none that it has not checked.
      */
-    private void tellNeighbours(IpRoute2 linux) throws KitException {
+    private void announce(IpRoute2 linux) throws KitException {
         Link link = observed.holding(ip).getFirst();
         if (wanted.announcements() == 0 || !link.can(Ability.NEIGHBOURS)) {
             return;

@@ -103,7 +103,7 @@ final class Convergence<S, T extends Change> {
 
     private void run(Reconciliation<T> first) throws KitException {
         Reconciliation<T> plan = first;
-        while (goesOn(plan)) {
+        while (hasMoreToDo(plan)) {
             Optional<Reconciliation<T>> next = write(plan) ? observeAfter(plan) : Optional.empty();
             if (next.isEmpty()) {
                 plan = withoutWritten(plan);
@@ -180,7 +180,7 @@ final class Convergence<S, T extends Change> {
     }
 
     /** Whether there is more to do. Pending changes alone do not keep the action running once they cannot progress. */
-    private boolean goesOn(Reconciliation<T> plan) {
+    private boolean hasMoreToDo(Reconciliation<T> plan) {
         if (plan.changes().isEmpty()) {
             return false;
         }
@@ -307,7 +307,7 @@ final class Convergence<S, T extends Change> {
         allWritten = isWritten(plan);
         List<KitException> failures =
                 outcomes.values().stream().flatMap(Optional::stream).toList();
-        Reasons.told(failures).forEach(failure -> ctx.log().warn("{}", failure.getMessage()));
+        Reasons.byCause(failures).forEach(failure -> ctx.log().warn("{}", failure.getMessage()));
         return outcomes.keySet().stream().filter(attempts::isFailed).allMatch(attempts::isLeft);
     }
 

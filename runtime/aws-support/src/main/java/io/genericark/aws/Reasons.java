@@ -22,7 +22,7 @@ final class Reasons {
     private Reasons() {}
 
     /** One failure for each cause, in order of first appearance, with the details and the exception of the first one. */
-    static List<KitException> told(Collection<KitException> failures) {
+    static List<KitException> byCause(Collection<KitException> failures) {
         Map<Cause, List<KitException>> byCause =
                 failures.stream().collect(Collectors.groupingBy(Cause::of, LinkedHashMap::new, Collectors.toList()));
         return byCause.values().stream().map(Reasons::together).toList();

@@ -99,7 +99,7 @@ final class TargetProgress {
         return new KitException(
                 worst.kind(),
                 "%d of %d changes are in place".formatted(wanted.size() - targets(open), wanted.size()),
-                "missing: " + told(reasons),
+                "missing: " + describe(reasons),
                 worst.next(),
                 worst);
     }
@@ -133,7 +133,7 @@ final class TargetProgress {
                 .findFirst()
                 .orElse("nothing");
         return "in service on this node; %d of %d changes pending: ".formatted(targets(open), wanted.size())
-                + told(reasons)
+                + describe(reasons)
                 + ". Next: " + next + "; they are retried automatically";
     }
 
@@ -159,8 +159,8 @@ final class TargetProgress {
                 : new KitException(Kind.TRANSIENT, target + " was not written", Parallel.TIME_IS_UP, "");
     }
 
-    private static String told(List<KitException> reasons) {
-        return Reasons.told(reasons).stream()
+    private static String describe(List<KitException> reasons) {
+        return Reasons.byCause(reasons).stream()
                 .map(reason -> reason.what() + ": " + reason.why())
                 .collect(Collectors.joining("; "));
     }

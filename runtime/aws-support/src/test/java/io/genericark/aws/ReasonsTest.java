@@ -22,8 +22,8 @@ class ReasonsTest {
     @Test
     @DisplayName("one right that is missing for three tables is one sentence")
     void once() {
-        List<KitException> told = Reasons.told(List.of(denied("rtb-2"), denied("rtb-1"), denied("rtb-3")));
-        assertThat(told)
+        List<KitException> merged = Reasons.byCause(List.of(denied("rtb-2"), denied("rtb-1"), denied("rtb-3")));
+        assertThat(merged)
                 .singleElement()
                 .satisfies(one -> assertThat(one)
                         .hasMessage(
@@ -36,7 +36,7 @@ class ReasonsTest {
     @DisplayName("different causes stay apart")
     void apart() {
         KitException throttled = new KitException(TRANSIENT, "route was not replaced", "throttled", "");
-        assertThat(Reasons.told(List.of(denied("rtb-1"), throttled, denied("rtb-2"))))
+        assertThat(Reasons.byCause(List.of(denied("rtb-1"), throttled, denied("rtb-2"))))
                 .map(KitException::kind)
                 .containsExactly(DENIED, TRANSIENT);
     }

@@ -40,20 +40,20 @@ public final class SystemErrors {
 
     /** ECONNREFUSED. Java throws the same type for ETIMEDOUT. */
     public static boolean isRefused(IOException e) {
-        return e instanceof ConnectException && says(e, "Connection refused");
+        return e instanceof ConnectException && mentions(e, "Connection refused");
     }
 
     /** EACCES. */
     public static boolean isDenied(IOException e) {
-        return says(e, "Permission denied");
+        return mentions(e, "Permission denied");
     }
 
     /** ENOSPC or EDQUOT. */
     public static boolean isDiskFull(IOException e) {
-        return says(e, "No space left") || says(e, "uota exceeded");
+        return mentions(e, "No space left") || mentions(e, "uota exceeded");
     }
 
-    private static boolean says(IOException e, String words) {
+    private static boolean mentions(IOException e, String words) {
         return String.valueOf(e.getMessage()).contains(words);
     }
 

@@ -74,11 +74,11 @@ public final class KitHostMain {
             children.limitOutput(node.get());
         }
         Catalogue catalogue = Catalogue.of(settings, children);
-        Host host = new Host(settings, args[1], catalogue, message -> say(toNode, message), exit -> {
+        Host host = new Host(settings, args[1], catalogue, message -> send(toNode, message), exit -> {
             children.killAll();
             halt(exit);
         });
-        say(toNode, new FromHost.Started());
+        send(toNode, new FromHost.Started());
         host.describe();
         host.watch();
         HostExit end = listen(fromNode, host);
@@ -119,7 +119,7 @@ public final class KitHostMain {
         return HostExit.PIPE_CLOSED;
     }
 
-    private static void say(PrintStream toNode, FromHost message) {
+    private static void send(PrintStream toNode, FromHost message) {
         String line = Wire.line(message) + "\n";
         synchronized (toNode) {
             toNode.print(line);

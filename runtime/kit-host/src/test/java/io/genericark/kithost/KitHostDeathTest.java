@@ -109,8 +109,8 @@ class KitHostDeathTest {
         guard.putInto(builder.environment());
         Process process = builder.start();
         try (OutputStream toHost = process.getOutputStream()) {
-            say(toHost, new ToHost.Lease(Boottime.nanos() + Duration.ofHours(1).toNanos()));
-            say(toHost, new ToHost.Start(new ActionRequest(1, "web", "", "slow", RESTORE, Map.of(), 1, 1, 600_000)));
+            send(toHost, new ToHost.Lease(Boottime.nanos() + Duration.ofHours(1).toNanos()));
+            send(toHost, new ToHost.Start(new ActionRequest(1, "web", "", "slow", RESTORE, Map.of(), 1, 1, 600_000)));
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> MarkedProcesses.find(guard).size() == 4);
         }
@@ -121,7 +121,7 @@ class KitHostDeathTest {
                 .isTrue();
     }
 
-    private static void say(OutputStream toHost, ToHost message) throws IOException {
+    private static void send(OutputStream toHost, ToHost message) throws IOException {
         toHost.write((Wire.line(message) + "\n").getBytes(StandardCharsets.UTF_8));
         toHost.flush();
     }

@@ -96,7 +96,7 @@ public final class HeartbeatPaths implements AutoCloseable {
     /** Sends one datagram to a peer over every path. */
     public synchronized void send(String peer, Datagram datagram) {
         if (datagram instanceof Heartbeat heartbeat) {
-            incarnations.speakAs(heartbeat.incarnation());
+            incarnations.setOwn(heartbeat.incarnation());
         }
         ByteBuffer bytes = sendCodec.encode(peer, datagram instanceof Hello hello ? news.addedTo(hello) : datagram);
         for (OnePath path : paths) {

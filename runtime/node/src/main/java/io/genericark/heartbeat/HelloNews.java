@@ -15,7 +15,7 @@ final class HelloNews implements PeerNews {
     private UUID log = Hello.NONE;
 
     @Override
-    public synchronized void tell(String text) {
+    public synchronized void publish(String text) {
         if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
             throw new IllegalArgumentException("News have at most " + MAX_BYTES + " bytes: " + text);
         }

@@ -15,7 +15,7 @@ final class Incarnations {
     private final Map<String, Long> heard = new ConcurrentHashMap<>();
     private volatile long own = UNKNOWN;
 
-    void speakAs(long incarnation) {
+    void setOwn(long incarnation) {
         own = incarnation;
     }
 

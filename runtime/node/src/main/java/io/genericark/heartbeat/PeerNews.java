@@ -15,7 +15,7 @@ public interface PeerNews {
     record News(long incarnation, String text) {}
 
     /** Sets this node's news, which its peers receive from now on. */
-    void tell(String text);
+    void publish(String text);
 
     /** The newest news of each peer that holds the same log. */
     SortedMap<String, News> ofPeers();

@@ -116,11 +116,11 @@ public final class MetricsServer implements MetricsOutlet {
             if (!exchange.getRequestMethod().equals("GET")
                     && !exchange.getRequestMethod().equals("HEAD")) {
                 exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-                say(exchange, 405, "Metrics can only be read. Next: GET " + PATH + "\n");
+                respond(exchange, 405, "Metrics can only be read. Next: GET " + PATH + "\n");
             } else if (PATH.equals(exchange.getRequestURI().getPath())) {
                 sendMetrics(exchange);
             } else {
-                say(exchange, 404, "There is nothing here. Next: GET " + PATH + "\n");
+                respond(exchange, 404, "There is nothing here. Next: GET " + PATH + "\n");
             }
         }
     }
@@ -133,7 +133,7 @@ public final class MetricsServer implements MetricsOutlet {
             text = text(format);
         } catch (RuntimeException bug) {
             LOG.error("the metrics could not be made; this is a bug, please report it", bug);
-            say(exchange, 500, "The metrics could not be made. Next: see the log of ark\n");
+            respond(exchange, 500, "The metrics could not be made. Next: see the log of ark\n");
             return;
         }
         exchange.getResponseHeaders().set("Content-Type", format.contentType());
@@ -168,7 +168,7 @@ public final class MetricsServer implements MetricsOutlet {
         return bytes.toByteArray();
     }
 
-    private static void say(HttpExchange exchange, int status, String text) throws IOException {
+    private static void respond(HttpExchange exchange, int status, String text) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
         send(exchange, status, text.getBytes(UTF_8));
     }

@@ -40,8 +40,8 @@ final class Series {
     }
 
     /** Adds a sample whose value is 1 for true and 0 for false. */
-    void addFlag(Metric metric, boolean isSo, Object... labels) {
-        add(metric, isSo ? 1 : 0, labels);
+    void addFlag(Metric metric, boolean value, Object... labels) {
+        add(metric, value ? 1 : 0, labels);
     }
 
     /** Adds a value for each possible last label: 1 for the one that applies, 0 for all others. */

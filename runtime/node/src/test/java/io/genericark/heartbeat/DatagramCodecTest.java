@@ -51,7 +51,7 @@ class DatagramCodecTest {
     @BeforeEach
     void hearEachOther() {
         knownToA.hear("node-b", 8);
-        knownToB.speakAs(8);
+        knownToB.setOwn(8);
     }
 
     @Test
@@ -93,7 +93,7 @@ class DatagramCodecTest {
     void aHeartbeatForAnEarlierIncarnationOfItsReceiverIsOneThatDoesNotHearIt() {
         Accepted deaf = new Accepted(new Heartbeat("node-a", 7, 42, Hearing.HEARS_YOU_NOT, 99));
         ByteBuffer recorded = nodeA.encode("node-b", HEARTBEAT);
-        knownToB.speakAs(9);
+        knownToB.setOwn(9);
         assertThat(nodeB.decode(recorded)).isEqualTo(deaf);
         DatagramCodec startedAgain = new DatagramCodec(KEYS, "c1", "node-b", new Incarnations());
         assertThat(startedAgain.decode(recorded)).isEqualTo(deaf);

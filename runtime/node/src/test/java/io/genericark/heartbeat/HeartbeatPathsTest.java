@@ -172,7 +172,7 @@ class HeartbeatPathsTest {
         });
         var build = new Datagram.Build(5, "1.2");
         HeartbeatPaths clone = start("node-a", new InetSocketAddress[] {free(), free()}, "node-b", atB, (_, _) -> {});
-        clone.news().tell("clone");
+        clone.news().publish("clone");
         clone.send("node-b", hello("node-a", Standing.EMPTY, 9, Hello.NONE, build));
         Hello original = hello("node-a", Standing.WITH_LEADER, 1, Hello.NONE, build);
         nodeA().send("node-b", original);
@@ -205,7 +205,7 @@ class HeartbeatPathsTest {
         HeartbeatPaths a = nodeA();
         HeartbeatPaths b = nodeB();
         b.send("node-a", hello("node-b", Standing.WITH_LEADER, 1, log, build));
-        a.news().tell("sent 4713");
+        a.news().publish("sent 4713");
 
         a.send("node-b", hello("node-a", Standing.WITH_LEADER, 1, log, Datagram.Build.UNREPORTED));
         next(heardByB);

@@ -47,7 +47,7 @@ record AliasExpansion(Ark ark) implements IParameterPreprocessor {
 
     /** @param rest may name a subcommand */
     private List<String> help(Alias alias, List<String> rest) {
-        ark.tell("ark {} is now: ark {}", String.join(" ", alias.released()), String.join(" ", alias.shown()));
+        ark.printErr("ark {} is now: ark {}", String.join(" ", alias.released()), String.join(" ", alias.shown()));
         var words = new ArrayList<>(alias.command());
         words.addAll(rest);
         words.add("--help");

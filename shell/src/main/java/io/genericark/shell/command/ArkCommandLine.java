@@ -152,19 +152,19 @@ public final class ArkCommandLine {
 
     private static int explain(Console console, ParameterException e, List<String> words) {
         var problem = UsageProblem.of(e, Alias.respell(words));
-        console.tell("ark: " + console.language().text(problem.text()));
-        console.tell(console.language().text(problem.advice()));
+        console.printErr("ark: " + console.language().text(problem.text()));
+        console.printErr(console.language().text(problem.advice()));
         return Exit.USAGE.code();
     }
 
     private static int explain(Console console, Exception e, ParseResult parsed) throws Exception {
         console.out().flush();
         if (e instanceof CommandFailure trouble) {
-            console.tell("ark: " + console.language().text(trouble.message()));
+            console.printErr("ark: " + console.language().text(trouble.message()));
             return trouble.exit().code();
         }
         if (e instanceof DeclinedException) {
-            console.tell(console.language().text("nothing was done"));
+            console.printErr(console.language().text("nothing was done"));
             return Exit.FAILED.code();
         }
         if (e instanceof InterruptedException) {

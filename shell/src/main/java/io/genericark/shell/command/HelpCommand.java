@@ -28,8 +28,9 @@ final class HelpCommand extends Subcommand implements Callable<Integer> {
         var command = Objects.requireNonNull(spec).root().commandLine();
         var name = path.size() == 1 ? path.getFirst() : "";
         var root = command.getCommandSpec();
-        var topic =
-                ShellCommand.of(name).map(each -> say(each.help())).or(() -> new HelpText(page()).topic(root, name));
+        var topic = ShellCommand.of(name)
+                .map(each -> translate(each.help()))
+                .or(() -> new HelpText(page()).topic(root, name));
         if (topic.isPresent()) {
             ark().console().out().print(topic.get());
             ark().console().out().flush();

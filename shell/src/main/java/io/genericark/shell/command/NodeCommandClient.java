@@ -47,7 +47,7 @@ public final class NodeCommandClient {
 
     private OptionalInt run(Path socket, List<String> words) {
         // for Ctrl-C: a signal handler takes as long to install as the whole command
-        var stoppedWaiting = new Thread(() -> tell(Message.of(CommandSubmitter.STOPPED_WAITING)));
+        var stoppedWaiting = new Thread(() -> printErr(Message.of(CommandSubmitter.STOPPED_WAITING)));
         try (var client = AdminClient.connect(socket)) {
             Runtime.getRuntime().addShutdownHook(stoppedWaiting);
             var reply = firstReply(client, words);
@@ -108,7 +108,7 @@ public final class NodeCommandClient {
         if (!hasBegun) {
             return OptionalInt.empty();
         }
-        tell(Message.of(
+        printErr(Message.of(
                 "ark: {}",
                 Message.of(
                         "the result is unknown: {}. Check before you repeat the command: ark status, ark history events",
@@ -116,7 +116,7 @@ public final class NodeCommandClient {
         return OptionalInt.of(Exit.UNREACHABLE.code());
     }
 
-    private void tell(Message message) {
-        console.tell(console.language().text(message));
+    private void printErr(Message message) {
+        console.printErr(console.language().text(message));
     }
 }

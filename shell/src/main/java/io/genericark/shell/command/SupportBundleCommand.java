@@ -116,11 +116,12 @@ final class SupportBundleCommand extends Subcommand implements Callable<Integer>
                 () -> Json.document("ark.support-bundle/1", written),
                 () -> List.of(written.file()));
         byReason(written.missing())
-                .forEach((why, parts) -> tell(
+                .forEach((why, parts) -> printErr(
                         "note: missing: {}: {}",
                         parts.stream().map(language::text).collect(Collectors.joining(", ")),
                         Message.unstructured(why)));
-        tell("Passwords, keys and tokens that ark recognizes were removed. Look through the file before you send it.");
+        printErr(
+                "Passwords, keys and tokens that ark recognizes were removed. Look through the file before you send it.");
         return Exit.OK.code();
     }
 

@@ -196,7 +196,7 @@ public final class DryRun {
         }
         var order = hierarchy.restoreOrder();
         if (placement.phase() == Phase.RELEASING) {
-            order.reversed().stream().filter(t -> mayRun(t, owner)).forEach(t -> say(Step.Kind.REMOVE, owner, t));
+            order.reversed().stream().filter(t -> mayRun(t, owner)).forEach(t -> addStep(Step.Kind.REMOVE, owner, t));
             submit(new Command.Released(owner, placement.incarnation(), placement.epoch(), hierarchy.key()));
             return;
         }
@@ -213,13 +213,13 @@ public final class DryRun {
     }
 
     private void report(Placement placement, NodeId owner, Tag tag, ResourceState reached) {
-        say(reached.inService() ? Step.Kind.RESTORE : Step.Kind.REMOVE, owner, tag);
+        addStep(reached.inService() ? Step.Kind.RESTORE : Step.Kind.REMOVE, owner, tag);
         var events = apply(new Command.Report(owner, placement.incarnation(), placement.epoch(), tag, reached, ""));
         // the first event only repeats the report
         events.stream().skip(1).forEach(e -> steps.add(new Step(Step.Kind.DECIDED, e.message())));
     }
 
-    private void say(Step.Kind kind, NodeId owner, Tag tag) {
+    private void addStep(Step.Kind kind, NodeId owner, Tag tag) {
         steps.add(
                 new Step(kind, Message.of(kind == Step.Kind.RESTORE ? "{} restores {}" : "{} removes {}", owner, tag)));
     }

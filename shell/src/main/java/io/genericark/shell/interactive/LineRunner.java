@@ -71,7 +71,7 @@ public final class LineRunner {
         for (var line = script.next(); line.isPresent(); line = script.next()) {
             var code = exitCode.applyAsInt(run(line.get().text()));
             if (code != Exit.OK.code()) {
-                tellStopped(line.get(), code);
+                printStopped(line.get(), code);
                 return code;
             }
         }
@@ -79,16 +79,16 @@ public final class LineRunner {
     }
 
     /** Says that the commands after this one do not run. */
-    void tellStopped(ScriptLines.ScriptLine line, int code) {
+    void printStopped(ScriptLines.ScriptLine line, int code) {
         var text = line.text().strip().replaceAll("\\p{Cntrl}", " ");
-        tell("ark: stopped at line {} (exit code {}): {}", line.number(), code, text);
+        printErr("ark: stopped at line {} (exit code {}): {}", line.number(), code, text);
         if (FINDINGS.contains(code)) {
-            tell("Next: to continue whatever it finds, write: {} {}", text, ANYWAY);
+            printErr("Next: to continue whatever it finds, write: {} {}", text, ANYWAY);
         }
     }
 
-    private void tell(String template, Object... values) {
-        console.tell(Language.of(environment).text(template, values));
+    private void printErr(String template, Object... values) {
+        console.printErr(Language.of(environment).text(template, values));
     }
 
     /** Runs one command, as {@link ScriptLines} returns it; an empty one does nothing. */
@@ -110,7 +110,7 @@ public final class LineRunner {
                     Words.of(Pipes.spaced(redirection.map(Redirection::command).orElse(line))));
             filters = parts.stream().skip(1).map(Filter::of).toList();
         } catch (IllegalArgumentException e) {
-            tell("ark: {}", Message.of(e));
+            printErr("ark: {}", Message.of(e));
             return Exit.USAGE.code();
         }
         var command = parts.getFirst();
@@ -118,7 +118,7 @@ public final class LineRunner {
             return redirection.isPresent() ? write(command, filters, redirection.get()) : execute(command, filters);
         }
         if (redirection.isPresent() || filters.contains(new Filter.Less())) {
-            tell("ark: watch redraws the screen, so it works with neither '>' nor '| less'");
+            printErr("ark: watch redraws the screen, so it works with neither '>' nor '| less'");
             return Exit.USAGE.code();
         }
         return watch(command.subList(1, command.size()), filters);
@@ -132,7 +132,7 @@ public final class LineRunner {
 
     private int watch(List<String> command, List<Filter> filters) {
         if (command.isEmpty()) {
-            tell("ark: watch needs a command, for example: watch status");
+            printErr("ark: watch needs a command, for example: watch status");
             return Exit.USAGE.code();
         }
         try {
@@ -176,7 +176,7 @@ public final class LineRunner {
             }
             return output.code();
         } catch (IOException e) {
-            tell(
+            printErr(
                     "ark: the command has run, but its output cannot be written to {}. Next: check that the directory exists,"
                             + " that you may write there, and that it has space",
                     redirection.file());

@@ -77,7 +77,9 @@ final class Prompt {
     private String text() {
         try {
             var snapshot = ark.node().bareSnapshot();
-            var quorum = snapshot.hasQuorum() ? "" : console.page().paint().apply(Tone.BAD, " " + ark.say("NO QUORUM"));
+            var quorum = snapshot.hasQuorum()
+                    ? ""
+                    : console.page().paint().apply(Tone.BAD, " " + ark.translate("NO QUORUM"));
             return "ark(" + snapshot.state().cluster() + "@" + snapshot.report().node() + quorum + ")> ";
         } catch (CommandFailure unreachable) {
             return trouble("no node");
@@ -85,6 +87,6 @@ final class Prompt {
     }
 
     private String trouble(String what) {
-        return "ark(" + console.page().paint().apply(Tone.BAD, ark.say(what)) + ")> ";
+        return "ark(" + console.page().paint().apply(Tone.BAD, ark.translate(what)) + ")> ";
     }
 }

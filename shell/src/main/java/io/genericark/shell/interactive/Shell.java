@@ -129,10 +129,10 @@ public final class Shell {
         terminal.handle(Terminal.Signal.INT, _ -> {});
         while (true) {
             try {
-                tellHistoryProblem();
+                printHistoryProblem();
                 var text = prompt.readLine();
-                tellHistoryProblem();
-                if (!goesOnAfter(text)) {
+                printHistoryProblem();
+                if (!runInput(text)) {
                     return code;
                 }
             } catch (UserInterruptException ctrlC) {
@@ -145,10 +145,10 @@ public final class Shell {
     }
 
     /** Runs what was typed or pasted like a script, up to the first failure or Ctrl-C. False after {@code exit}. */
-    private boolean goesOnAfter(String text) {
+    private boolean runInput(String text) {
         var commands = ScriptLines.ofEditor(text);
         if (commands.isEmpty() && AFTER_ROOT_PROMPT.matcher(text).find()) {
-            tell(Message.of("nothing was run, because '#' begins a comment. Next: enter the command without it"));
+            printErr(Message.of("nothing was run, because '#' begins a comment. Next: enter the command without it"));
         }
         for (var command : commands) {
             if (LEAVING.contains(command.text().strip())) {
@@ -157,7 +157,7 @@ public final class Shell {
             code = run(command.text());
             if (code != Exit.OK.code() || isInterrupted.get()) {
                 if (commands.size() > 1) {
-                    runner.tellStopped(command, isInterrupted.get() ? Exit.INTERRUPTED.code() : code);
+                    runner.printStopped(command, isInterrupted.get() ? Exit.INTERRUPTED.code() : code);
                 }
                 break;
             }
@@ -187,12 +187,12 @@ public final class Shell {
         }
     }
 
-    private void tellHistoryProblem() {
-        history.takeProblem().ifPresent(this::tell);
+    private void printHistoryProblem() {
+        history.takeProblem().ifPresent(this::printErr);
     }
 
-    private void tell(Message message) {
-        console.tell("ark: " + language.text(message));
+    private void printErr(Message message) {
+        console.printErr("ark: " + language.text(message));
     }
 
     /** Starts a new line on a dumb terminal, where JLine leaves the cursor after {@code ^C}. */
@@ -226,7 +226,7 @@ public final class Shell {
             Thread.currentThread().interrupt();
         } catch (IOException | IOError e) {
             if (!(e.getCause() instanceof InterruptedIOException)) { // that is Ctrl-C, too
-                tell(Message.of("the pager failed: {}. Next: repeat the command without '| less'", e.getMessage()));
+                printErr(Message.of("the pager failed: {}. Next: repeat the command without '| less'", e.getMessage()));
             }
         }
     }

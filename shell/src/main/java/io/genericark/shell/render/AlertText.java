@@ -13,7 +13,7 @@ public final class AlertText {
 
     public static String list(AlertsView alerts, Page page) {
         if (alerts.destinations().isEmpty()) {
-            return page.say("alerts have no destination") + "\n";
+            return page.translate("alerts have no destination") + "\n";
         }
         var table = new Table("DESTINATION", "TYPE", "GETS", "TO", "LAST SUCCESS", "NOW");
         alerts.destinations()
@@ -22,7 +22,7 @@ public final class AlertText {
                         each.type(),
                         page.language().ownText(each.gets()),
                         each.to(),
-                        page.say(DurationText.ago(each.lastSuccessMillisAgo())),
+                        page.translate(DurationText.ago(each.lastSuccessMillisAgo())),
                         cell(now(each, page), each.reason().isEmpty() ? Tone.PLAIN : Tone.BAD)));
         return table.text(page)
                 + letters("WAITING", alerts.waiting(), page)
@@ -36,8 +36,8 @@ public final class AlertText {
             return reason;
         }
         return reason.isEmpty()
-                ? page.say("{} waiting", destination.waiting())
-                : page.say(
+                ? page.translate("{} waiting", destination.waiting())
+                : page.translate(
                         "{} waiting: {}; next attempt {}",
                         destination.waiting(),
                         reason,
@@ -49,8 +49,8 @@ public final class AlertText {
             return "";
         }
         var table = new Table(title, "TO", "ALERT");
-        letters.forEach(each ->
-                table.row(page.say(DurationText.ago(each.millisAgo())), each.destination(), page.relay(each.text())));
+        letters.forEach(each -> table.row(
+                page.translate(DurationText.ago(each.millisAgo())), each.destination(), page.relay(each.text())));
         return "\n" + table.text(page);
     }
 
@@ -60,8 +60,8 @@ public final class AlertText {
                 each.destination(),
                 each.to(),
                 each.problem().isEmpty()
-                        ? cell(page.say("sent"), Tone.GOOD)
-                        : cell(page.say("failed: {}", page.language().ownText(each.problem())), Tone.BAD)));
+                        ? cell(page.translate("sent"), Tone.GOOD)
+                        : cell(page.translate("failed: {}", page.language().ownText(each.problem())), Tone.BAD)));
         return table.text(page);
     }
 }

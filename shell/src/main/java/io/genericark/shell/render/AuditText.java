@@ -11,7 +11,7 @@ public record AuditText(Page page, ZoneId zone) {
 
     public String list(AuditView audit) {
         if (audit.requests().isEmpty()) {
-            return page.say("no requests") + "\n";
+            return page.translate("no requests") + "\n";
         }
         var table = new Table("TIME", "BY", "NODE", "RESULT", "REQUEST");
         for (var row : audit.requests()) {
@@ -21,7 +21,7 @@ public record AuditText(Page page, ZoneId zone) {
                     row.by(),
                     row.node().isEmpty() ? "-" : row.node(),
                     Table.cell(
-                            page.say(row.result().toLowerCase(Locale.ROOT).replace('_', ' ')),
+                            page.translate(row.result().toLowerCase(Locale.ROOT).replace('_', ' ')),
                             done ? Tone.PLAIN : Tone.WARNING),
                     what(row, done));
         }
@@ -30,6 +30,6 @@ public record AuditText(Page page, ZoneId zone) {
 
     private String what(AuditRow row, boolean done) {
         var request = page.language().ownText(row.request());
-        return done || row.answer().isEmpty() ? request : request + ": " + page.say(row.answer());
+        return done || row.answer().isEmpty() ? request : request + ": " + page.translate(row.answer());
     }
 }

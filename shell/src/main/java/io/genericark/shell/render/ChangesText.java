@@ -17,19 +17,19 @@ public final class ChangesText {
             var table = new Table("CHANGE", "WHAT", "DETAILS");
             for (var change : plan.changes()) {
                 table.row(
-                        Table.cell(page.say(change.kind().name().toLowerCase(Locale.ROOT)), tone(change.kind())),
+                        Table.cell(page.translate(change.kind().name().toLowerCase(Locale.ROOT)), tone(change.kind())),
                         change.subject(),
                         page.language().ownText(change.text()));
             }
             text.append(table.text(page));
         }
         if (!plan.steps().isEmpty()) {
-            text.append("\n" + page.say("What the nodes do:") + "\n").append(PlanText.of(plan.steps(), page));
+            text.append("\n" + page.translate("What the nodes do:") + "\n").append(PlanText.of(plan.steps(), page));
         }
         if (!plan.kept().isEmpty()) {
             var heading = hasDelete
-                    ? page.say("Not in {}, and kept; --delete removes it:", file)
-                    : page.say("Not in {}, and kept:", file);
+                    ? page.translate("Not in {}, and kept; --delete removes it:", file)
+                    : page.translate("Not in {}, and kept:", file);
             text.append(text.isEmpty() ? "" : "\n").append(page.wrapped(heading, 0));
             for (Kept kept : plan.kept()) {
                 text.append(page.wrapped(

@@ -16,7 +16,7 @@ public final class DataText {
 
     public static String of(List<DataView.Copy> copies, ClusterSnapshot snapshot, Page page) {
         if (copies.isEmpty()) {
-            return page.say("no kit has reported replicated data") + "\n";
+            return page.translate("no kit has reported replicated data") + "\n";
         }
         var hasRoles = copies.stream().anyMatch(copy -> !copy.role().isEmpty());
         var table = hasRoles
@@ -25,15 +25,17 @@ public final class DataText {
         for (var copy : copies) {
             var tag = Table.cell(copy.tag().value());
             var node = Table.cell(copy.node().value());
-            var state = Table.cell(page.say(copy.state()), copy.current() ? Tone.GOOD : Tone.WARNING);
+            var state = Table.cell(page.translate(copy.state()), copy.current() ? Tone.GOOD : Tone.WARNING);
             var note = Table.cell(
-                    copy.isOwner() && copy.why().isEmpty() ? page.say("in service here") : page.relay(copy.why()));
+                    copy.isOwner() && copy.why().isEmpty()
+                            ? page.translate("in service here")
+                            : page.relay(copy.why()));
             if (hasRoles) {
                 table.row(
                         tag,
                         node,
                         state,
-                        Table.cell(copy.role().isEmpty() ? "-" : page.say(copy.role())),
+                        Table.cell(copy.role().isEmpty() ? "-" : page.translate(copy.role())),
                         Table.cell(lag(copy, page)),
                         note);
             } else {
@@ -46,7 +48,7 @@ public final class DataText {
                 .filter(copy -> !copy.current())
                 .filter(copy -> snapshot.state().placementOf(copy.tag()).owner() != null
                         || canBeAccepted(copy, snapshot.state()))
-                .forEach(copy -> text.append(Printable.of(page.say(next(copy, snapshot))))
+                .forEach(copy -> text.append(Printable.of(page.translate(next(copy, snapshot))))
                         .append('\n'));
         return text.toString();
     }
@@ -58,7 +60,7 @@ public final class DataText {
         var received = (copy.lag() + " " + copy.unit()).strip();
         return copy.replayLag() == null || copy.replayLag().equals(copy.lag())
                 ? received
-                : page.say(Message.of("{}, replay {}", Message.unstructured(received), copy.replayLag()));
+                : page.translate(Message.of("{}, replay {}", Message.unstructured(received), copy.replayLag()));
     }
 
     /** Whether its node runs and, under a replication policy, has reported a position. */

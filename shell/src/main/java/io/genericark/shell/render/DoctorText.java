@@ -12,11 +12,11 @@ public final class DoctorText {
 
     public static String of(NodeId node, List<Examination> examinations, Page page) {
         if (examinations.isEmpty()) {
-            return page.say("nothing to check on {}: no resource there has a kit with a preflight", node) + "\n";
+            return page.translate("nothing to check on {}: no resource there has a kit with a preflight", node) + "\n";
         }
         var text = new StringBuilder();
         for (var examination : examinations) {
-            text.append(page.say("{} ({}) on {}", examination.tag(), examination.kit(), node))
+            text.append(page.translate("{} ({}) on {}", examination.tag(), examination.kit(), node))
                     .append(ended(examination, page))
                     .append('\n')
                     .append(FindingsText.of(examination.findings(), page));
@@ -28,7 +28,7 @@ public final class DoctorText {
     public static String ofTrial(List<String> skipped, List<CallRow> calls, Page page) {
         var note = skipped.isEmpty()
                 ? ""
-                : page.say(
+                : page.translate(
                                 "not checked (not for this node, or no AWS kit of that name): {}",
                                 String.join(", ", skipped))
                         + "\n";
@@ -49,21 +49,24 @@ public final class DoctorText {
                     row.limitMillis() == 0 ? "-" : row.limitMillis() + " ms");
             var call = row.kit() + " " + row.action() + " " + row.region();
             if (row.nearsLimit()) {
-                remarks.append(page.say("over half of its limit: {}", call)).append('\n');
+                remarks.append(page.translate("over half of its limit: {}", call))
+                        .append('\n');
             }
             row.unexpected()
-                    .forEach(answer -> remarks.append(page.say("unexpected answer to {}: {}", call, answer))
+                    .forEach(answer -> remarks.append(page.translate("unexpected answer to {}: {}", call, answer))
                             .append('\n'));
         }
-        return note + "\n" + page.say("The rest names no account or resource, so you can put it into a bug report.")
-                + "\n" + table.text(page) + remarks;
+        return note + "\n"
+                + page.translate("The rest names no account or resource, so you can put it into a bug report.") + "\n"
+                + table.text(page) + remarks;
     }
 
     private static String ended(Examination examination, Page page) {
         if (examination.outcome().equals("OK")) {
-            return examination.findings().isEmpty() ? ": " + page.say("no problems found") : "";
+            return examination.findings().isEmpty() ? ": " + page.translate("no problems found") : "";
         }
-        return ": " + page.say(examination.outcome().toLowerCase(Locale.ROOT).replace('_', ' ')) + ", "
-                + page.say(examination.reason());
+        return ": "
+                + page.translate(examination.outcome().toLowerCase(Locale.ROOT).replace('_', ' ')) + ", "
+                + page.translate(examination.reason());
     }
 }

@@ -47,7 +47,7 @@ record Document(String title, List<String> notes, List<Section> sections, Page p
             section.rows().forEach(table::row);
             text.append('\n')
                     .append(page.painted(Tone.HEADING, section.title(), 0))
-                    .append(section.rows().isEmpty() ? page.say("None.") + "\n" : table.text(page));
+                    .append(section.rows().isEmpty() ? page.translate("None.") + "\n" : table.text(page));
         }
         return text.toString();
     }
@@ -65,14 +65,14 @@ record Document(String title, List<String> notes, List<Section> sections, Page p
         for (var section : sections()) {
             html.append(element("h2", section.title()))
                     .append('\n')
-                    .append(section.rows().isEmpty() ? element("p", page.say("None.")) + "\n" : table(section));
+                    .append(section.rows().isEmpty() ? element("p", page.translate("None.")) + "\n" : table(section));
         }
         return html.append("</html>\n").toString();
     }
 
     private String table(Section section) {
         return "<table>\n<thead>"
-                + row("th", section.headings().stream().map(page::say).toList()) + "</thead>\n"
+                + row("th", section.headings().stream().map(page::translate).toList()) + "</thead>\n"
                 + section.rows().stream().map(cells -> row("td", cells) + "\n").collect(Collectors.joining())
                 + "</table>\n";
     }

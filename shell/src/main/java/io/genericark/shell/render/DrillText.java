@@ -49,7 +49,7 @@ public final class DrillText {
         if (plan.isScheduled()) {
             lines.add(window(plan.atMillis(), plan.windowMillis()));
         }
-        return lines.stream().map(line -> page.wrapped(page.say(line), 3)).collect(Collectors.joining());
+        return lines.stream().map(line -> page.wrapped(page.translate(line), 3)).collect(Collectors.joining());
     }
 
     private static Message action(DrillPlan plan, DrillCase kind, NodeId home) {
@@ -85,7 +85,7 @@ public final class DrillText {
 
     public String list(List<DrillView> drills) {
         if (drills.isEmpty()) {
-            return page.say("There are no drills. Next: ark drill run TAG") + "\n";
+            return page.translate("There are no drills. Next: ark drill run TAG") + "\n";
         }
         var table = new Table("ID", "SERVICE", "TIME", "RESULT", "BY", "CASES");
         for (var drill : drills) {
@@ -129,7 +129,7 @@ public final class DrillText {
         }
         var sections = Stream.of(
                 Document.Section.of(
-                        page.say("Steps"),
+                        page.translate("Steps"),
                         List.of("TIME", "STEP", "OWNER BEFORE", "OWNER AFTER", "OUTAGE", "RESULT", "NOTE"),
                         drill.steps(),
                         step -> List.of(
@@ -139,31 +139,31 @@ public final class DrillText {
                                 step.to(),
                                 step.outageMillis() < 0 ? "-" : HistoryText.seconds(step.outageMillis()),
                                 word(step.result()),
-                                page.say(step.note()))),
+                                page.translate(step.note()))),
                 Document.Section.of(
-                        page.say("Nodes"),
+                        page.translate("Nodes"),
                         List.of("NODE", "VERSION"),
                         drill.versions().entrySet(),
                         each -> List.of(each.getKey(), each.getValue())),
                 Document.Section.of(
-                        page.say("Kits"),
+                        page.translate("Kits"),
                         List.of("RESOURCE", "KIT"),
                         drill.kits().entrySet(),
                         each -> List.of(each.getKey(), each.getValue())));
         return new Document(
-                page.say(
+                page.translate(
                         "Cluster {}: drill {} of {} {}",
                         cluster,
                         drill.id(),
                         drill.service(),
                         drill.result().word()),
-                notes.stream().map(page::say).toList(),
+                notes.stream().map(page::translate).toList(),
                 sections.filter(section -> !section.rows().isEmpty()).toList(),
                 page);
     }
 
     private String word(DrillResult result) {
-        return page.say(
+        return page.translate(
                 switch (result) {
                     case SCHEDULED -> "scheduled";
                     case RUNNING -> "in progress";

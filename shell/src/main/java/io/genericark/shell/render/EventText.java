@@ -25,7 +25,8 @@ public final class EventText {
         var before = times.format(Instant.ofEpochMilli(event.atMillis())) + "  "
                 + number(MessageCatalogue.numberOf(event.message())) + mark;
         return before
-                + page.painted(tone(event.severity()), page.say(by(event.message(), event.by())), before.length());
+                + page.painted(
+                        tone(event.severity()), page.translate(by(event.message(), event.by())), before.length());
     }
 
     /** The column of message numbers. */

@@ -26,13 +26,13 @@ public final class ExplanationText {
                 page.painted(EventText.tone(row.severity()), row.number() + "  " + word(row.severity(), page), 0));
         row.texts().forEach(each -> text.append(page.wrapped("  " + each, 4)));
         return text.append('\n')
-                .append(page.wrapped(page.say("Cause:") + " " + row.cause(), 2))
-                .append(page.wrapped(page.say("Action:") + " " + row.action(), 2))
+                .append(page.wrapped(page.translate("Cause:") + " " + row.cause(), 2))
+                .append(page.wrapped(page.translate("Action:") + " " + row.action(), 2))
                 .toString();
     }
 
     private static String word(Severity severity, Page page) {
-        return page.say(
+        return page.translate(
                 switch (severity) {
                     case INFO -> "info";
                     case WARNING -> "warning";

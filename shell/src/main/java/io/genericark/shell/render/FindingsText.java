@@ -20,7 +20,7 @@ public final class FindingsText {
         }
         var table = new Table("", "CHECK", "RESULT").aligningUpTo(WIDEST_CHECK);
         findings.forEach(f -> table.row(
-                cell(page.say(f.severity().name().toLowerCase(Locale.ROOT)), tone(f)),
+                cell(page.translate(f.severity().name().toLowerCase(Locale.ROOT)), tone(f)),
                 cell(page.relay(f.what())),
                 cell(found(f, page))));
         return table.text(page);
@@ -30,7 +30,7 @@ public final class FindingsText {
         var why = finding.why().isEmpty() ? "-" : finding.why();
         return finding.next().isEmpty()
                 ? page.relay(why)
-                : page.say("{}. Next: {}", Message.unstructured(why), Message.unstructured(finding.next()));
+                : page.translate("{}. Next: {}", Message.unstructured(why), Message.unstructured(finding.next()));
     }
 
     private static Tone tone(Finding finding) {

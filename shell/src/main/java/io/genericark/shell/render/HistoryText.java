@@ -31,25 +31,25 @@ public final class HistoryText {
                     Table.cell(time(row.atMillis())),
                     Table.cell(row.tookMillis() == 0 ? "" : seconds(row.tookMillis())),
                     Table.cell(row.by()),
-                    Table.cell(page.say(row.text()), tone(row)));
+                    Table.cell(page.translate(row.text()), tone(row)));
         }
-        var text =
-                new StringBuilder(history.operations().isEmpty() ? page.say("no operations") + "\n" : table.text(page));
+        var text = new StringBuilder(
+                history.operations().isEmpty() ? page.translate("no operations") + "\n" : table.text(page));
         history.gaps().forEach(gap -> text.append(gap(gap)));
         return text.toString();
     }
 
     public String one(OperationView shown) {
         var row = shown.operation();
-        var text = new StringBuilder(page.painted(tone(row), row.id() + ": " + page.say(row.text()), 0));
+        var text = new StringBuilder(page.painted(tone(row), row.id() + ": " + page.translate(row.text()), 0));
         var took = row.tookMillis() == 0
                 ? ""
-                : page.say(row.isOpen() ? ", goes on for {}" : ", took {}", seconds(row.tookMillis()));
-        var by = row.by().isEmpty() ? "" : page.say(", asked by {}", row.by());
+                : page.translate(row.isOpen() ? ", goes on for {}" : ", took {}", seconds(row.tookMillis()));
+        var by = row.by().isEmpty() ? "" : page.translate(", asked by {}", row.by());
         text.append("  " + time(row.atMillis()) + took + by + "\n");
         for (var i = 0; i < shown.steps().size(); i++) {
             if (i == Steps.FIRST && shown.stepsLeftOut() > 0) {
-                text.append("            " + page.say("... {} more steps ...", shown.stepsLeftOut()) + "\n");
+                text.append("            " + page.translate("... {} more steps ...", shown.stepsLeftOut()) + "\n");
             }
             text.append(step(shown.steps().get(i)));
         }
@@ -66,7 +66,7 @@ public final class HistoryText {
         var before = String.format(Locale.ROOT, "%+10.3f  ", step.afterMillis() / 1e3)
                 + EventText.number(step.number())
                 + mark;
-        var text = page.say(EventText.by(step.text(), step.by()));
+        var text = page.translate(EventText.by(step.text(), step.by()));
         return before + page.painted(EventText.tone(step.severity()), text, before.length());
     }
 
@@ -87,7 +87,7 @@ public final class HistoryText {
     }
 
     private String note(Message text) {
-        return page.paint().apply(Tone.WARNING, "!") + " " + page.painted(Tone.PLAIN, page.say(text), 2);
+        return page.paint().apply(Tone.WARNING, "!") + " " + page.painted(Tone.PLAIN, page.translate(text), 2);
     }
 
     private String time(long millis) {

@@ -37,7 +37,8 @@ public final class KitRunText {
         ran.log().stream().filter(KitRunText::isOfCallStack).forEach(line -> text.append(line(line, page)));
         if (!ran.warning().isEmpty()) {
             text.append(" ".repeat(INDENT))
-                    .append(page.painted(Tone.WARNING, page.say("warning: {}", page.relay(ran.warning())), INDENT));
+                    .append(page.painted(
+                            Tone.WARNING, page.translate("warning: {}", page.relay(ran.warning())), INDENT));
         }
         return text.toString();
     }

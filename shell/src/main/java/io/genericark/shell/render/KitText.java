@@ -26,8 +26,8 @@ public final class KitText {
         kits.families().forEach(f -> table.row(f.name() + ":NAME", "", name(f.source()), members(f, page)));
         var text = new StringBuilder(table.text(page));
         kits.refused()
-                .forEach(r -> text.append(
-                        page.marked(Tone.BAD, page.say("{} cannot be used: {}", r.source(), page.relay(r.reason())))));
+                .forEach(r -> text.append(page.marked(
+                        Tone.BAD, page.translate("{} cannot be used: {}", r.source(), page.relay(r.reason())))));
         kits.warnings().forEach(w -> text.append(page.marked(Tone.WARNING, page.relay(w.sentence()))));
         return text.toString();
     }
@@ -50,18 +50,18 @@ public final class KitText {
     /** The kits of all nodes, one column per node, and what to do about differences. */
     public static String nodes(List<KitRow> rows, List<Problem> problems, Page page) {
         if (rows.isEmpty()) {
-            return page.say("no node has reported a kit yet") + "\n";
+            return page.translate("no node has reported a kit yet") + "\n";
         }
         var headings = new ArrayList<>(List.of("KIT"));
         rows.getFirst().places().forEach(p -> headings.add(p.node()));
         var table = new Table(headings.toArray(String[]::new));
         for (var row : rows) {
             var cells = new ArrayList<Object>(List.of(row.kit()));
-            row.places().forEach(p -> cells.add(cell(page.say(p.text()), tone(p))));
+            row.places().forEach(p -> cells.add(cell(page.translate(p.text()), tone(p))));
             table.row(cells);
         }
         var text = new StringBuilder(table.text(page));
-        problems.forEach(p -> text.append(page.marked(Tone.WARNING, page.say(p.message()))));
+        problems.forEach(p -> text.append(page.marked(Tone.WARNING, page.translate(p.message()))));
         return text.toString();
     }
 
@@ -77,11 +77,11 @@ public final class KitText {
         var summary = page.relay(family.summary());
         return family.members().isEmpty()
                 ? summary
-                : page.say("{} {}; ark kit show {}:NAME", family.members().size(), summary, family.name());
+                : page.translate("{} {}; ark kit show {}:NAME", family.members().size(), summary, family.name());
     }
 
     public static String one(Kit kit, Page page) {
-        var details = page.say(
+        var details = page.translate(
                 "from {}; timeouts: restore {}, remove {}, check {}, recover {}{}\nabilities: {}\nneeds: {}",
                 kit.source(),
                 seconds(kit.restoreTimeoutMillis()),
@@ -90,9 +90,9 @@ public final class KitText {
                 seconds(kit.recoverTimeoutMillis()),
                 kit.releaseMillis() == 0 ? "" : ", release " + seconds(kit.releaseMillis()),
                 kit.abilities().isEmpty()
-                        ? page.say("only the four actions")
+                        ? page.translate("only the four actions")
                         : String.join(" ", kit.abilities()).toLowerCase(Locale.ROOT),
-                kit.needs().isEmpty() ? page.say("not restricted") : String.join(" ", kit.needs()));
+                kit.needs().isEmpty() ? page.translate("not restricted") : String.join(" ", kit.needs()));
         var text = new StringBuilder(kit.name() + " " + kit.version() + ": " + kit.summary() + "\n" + details + "\n");
         kit.guesses().forEach(guess -> text.append(page.marked(Tone.QUIET, page.relay(guess.sentence()))));
         return text.toString();

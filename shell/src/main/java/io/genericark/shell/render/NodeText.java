@@ -20,13 +20,13 @@ public final class NodeText {
     public static String of(ClusterSnapshot snapshot, NodeRow node, Page layout) {
         var page = new NodeText(layout);
         page.line("node", node.node());
-        page.line("state", layout.say(word(node.state())) + (snapshot.hasQuorum() ? "" : "?"));
-        page.line("role", layout.say(node.role()));
-        page.line("mode", layout.say(word(node.mode())));
+        page.line("state", layout.translate(word(node.state())) + (snapshot.hasQuorum() ? "" : "?"));
+        page.line("role", layout.translate(node.role()));
+        page.line("mode", layout.translate(word(node.mode())));
         if (!node.site().isEmpty()) {
             page.line("site", node.site());
         }
-        page.line("presence", layout.say(node.presence()));
+        page.line("presence", layout.translate(node.presence()));
         page.line("incarnation", node.incarnation());
         page.line("version", node.version().isEmpty() ? "-" : node.version());
         page.line("suspected by", node.suspectedBy().isEmpty() ? "-" : String.join(" ", node.suspectedBy()));
@@ -55,7 +55,7 @@ public final class NodeText {
                 Message.of("{} times, longest gap {} ms, {}", renewals.count(), renewals.longestGapMillis(), late));
         line(
                 "acts",
-                layout.say(report.grip().toLowerCase(Locale.ROOT).replace('_', ' '))
+                layout.translate(report.grip().toLowerCase(Locale.ROOT).replace('_', ' '))
                         + (report.gripReason().isEmpty() ? "" : ": " + layout.relay(report.gripReason())));
         line("guard", layout.language().ownText(report.guard()));
         line("kit-host", layout.language().ownText(report.kitHost()));
@@ -67,7 +67,7 @@ public final class NodeText {
 
     private void line(String name, Object value) {
         text.append(layout.label(Message.of(name), NAME_COLUMNS))
-                .append(layout.say("{}", value))
+                .append(layout.translate("{}", value))
                 .append(System.lineSeparator());
     }
 

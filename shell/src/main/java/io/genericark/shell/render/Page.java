@@ -35,17 +35,17 @@ public record Page(int width, Paint paint, Branches branches, Language language)
         return new Page(width, paint, branches, other);
     }
 
-    String say(Message message) {
+    String translate(Message message) {
         return language.text(message);
     }
 
-    String say(String template, Object... values) {
+    String translate(String template, Object... values) {
         return language.text(template, values);
     }
 
     /** A text that has arrived as a string, from a node or a kit. Only the sentences of ark in it are translated. */
     String relay(String text) {
-        return say(Message.unstructured(text));
+        return translate(Message.unstructured(text));
     }
 
     /** Translates each line of a text that consists of ark's own words only. */
@@ -55,7 +55,7 @@ public record Page(int width, Paint paint, Branches branches, Language language)
 
     /** The name of a value, in a column of this width, and the gap after it. */
     String label(Message name, int columns) {
-        return Columns.padded(say(name), columns) + "  ";
+        return Columns.padded(translate(name), columns) + "  ";
     }
 
     /** Empties the terminal before new text; nothing where there is no colour, and so no terminal that could. */

@@ -15,8 +15,8 @@ public final class PlanText {
         for (var i = 0; i < steps.size(); i++) {
             var step = steps.get(i);
             var mark = step.kind() == Step.Kind.DECIDED ? "   " : " * ";
-            text.append(
-                    page.wrapped(String.format(Locale.ROOT, "%3d%s%s", i + 1, mark, page.say(step.text())), INDENT));
+            text.append(page.wrapped(
+                    String.format(Locale.ROOT, "%3d%s%s", i + 1, mark, page.translate(step.text())), INDENT));
         }
         return text.toString();
     }

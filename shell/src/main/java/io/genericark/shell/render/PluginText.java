@@ -13,14 +13,16 @@ public final class PluginText {
 
     public static String list(PluginList plugins, Page page) {
         if (plugins.plugins().isEmpty()) {
-            return page.say("no plugins") + "\n";
+            return page.translate("no plugins") + "\n";
         }
         var table = new Table("PLUGIN", "VERSION", "STATE", "KITS", "FILE");
         plugins.plugins()
                 .forEach(p -> table.row(
                         p.id(),
                         p.version(),
-                        cell(page.say(state(p)), isRefused(p) || p.state().equals("MISSING") ? Tone.BAD : Tone.PLAIN),
+                        cell(
+                                page.translate(state(p)),
+                                isRefused(p) || p.state().equals("MISSING") ? Tone.BAD : Tone.PLAIN),
                         String.join(" ", p.kits()),
                         p.file()));
         var text = new StringBuilder(table.text(page));
@@ -31,7 +33,7 @@ public final class PluginText {
                 .filter(p -> !p.problem().isEmpty())
                 .forEach(p -> text.append(page.marked(
                         isRefused(p) ? Tone.BAD : Tone.WARNING,
-                        page.say(
+                        page.translate(
                                 isRefused(p) ? "{} cannot be used: {}" : "{}: {}",
                                 p.file(),
                                 page.relay(p.problem())))));
@@ -39,12 +41,12 @@ public final class PluginText {
     }
 
     private static String scope(Plugin plugin, Page page) {
-        var scope = page.say(
+        var scope = page.translate(
                 plugin.allNodes() ? "{} is for all nodes" : "{} is for this node",
                 plugin.id() + " " + plugin.version());
         return plugin.previous().isEmpty()
                 ? scope
-                : page.say("{}; ark plugin rollback {} returns to {}", scope, plugin.id(), plugin.previous());
+                : page.translate("{}; ark plugin rollback {} returns to {}", scope, plugin.id(), plugin.previous());
     }
 
     private static String state(Plugin plugin) {

@@ -12,23 +12,24 @@ public final class QuorumText {
     public static String of(NodeId node, QuorumView quorum, Page page) {
         var consensus = quorum.consensus();
         var written = consensus.diskWrittenMillisAgo();
-        return page.say(
+        return page.translate(
                         "quorum     {}: {} reaches {} of {} voters, {} are needed\n",
                         Message.of(quorum.quorum()),
                         node,
                         quorum.reached(),
                         quorum.voters(),
                         quorum.needed())
-                + page.say("not heard  {}\n", quorum.unheard().isEmpty() ? "-" : String.join(" ", quorum.unheard()))
-                + page.say("lease      {}\n", NodeText.lease(quorum.leaseLeftMillis()))
-                + page.say(
+                + page.translate(
+                        "not heard  {}\n", quorum.unheard().isEmpty() ? "-" : String.join(" ", quorum.unheard()))
+                + page.translate("lease      {}\n", NodeText.lease(quorum.leaseLeftMillis()))
+                + page.translate(
                         "consensus  {}, leader {}, term {}, applied {} of {}\n",
                         Message.of(consensus.role()),
-                        consensus.leader().isEmpty() ? page.say("unknown") : consensus.leader(),
+                        consensus.leader().isEmpty() ? page.translate("unknown") : consensus.leader(),
                         consensus.term(),
                         consensus.applied(),
                         consensus.committed())
-                + page.say(
+                + page.translate(
                         "disk       {}\n",
                         written < 0
                                 ? Message.of("not tested yet")

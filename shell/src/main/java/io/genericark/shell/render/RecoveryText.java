@@ -34,7 +34,7 @@ public final class RecoveryText {
                         row.tag().value(),
                         row.kit(),
                         row.lastOn().isEmpty() ? "-" : row.lastOn(),
-                        page.say(row.afterwards())));
+                        page.translate(row.afterwards())));
         text.append('\n').append(table.text(page)).append('\n');
         var voters = new ArrayList<>(view.dropped());
         if (!view.store().isEmpty()) {
@@ -68,6 +68,6 @@ public final class RecoveryText {
     }
 
     private static void line(StringBuilder text, Page page, Message message) {
-        text.append(Printable.of(page.say(message))).append('\n');
+        text.append(Printable.of(page.translate(message))).append('\n');
     }
 }

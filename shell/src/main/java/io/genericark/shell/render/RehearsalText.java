@@ -22,7 +22,7 @@ public final class RehearsalText {
 
     public static String of(RehearsalView view, long nowMillis, Page page) {
         if (view.takeovers().isEmpty()) {
-            return page.say("no resources yet; create one: ark resource create") + "\n";
+            return page.translate("no resources yet; create one: ark resource create") + "\n";
         }
         var table = new Table("SERVICE", "NODE", "RESULT", "REHEARSED", "NOTE");
         for (var each : view.takeovers()) {
@@ -36,27 +36,27 @@ public final class RehearsalText {
                     Table.cell(
                             atMillis.isEmpty()
                                     ? "-"
-                                    : page.say(DurationText.ago(Math.max(0, nowMillis - atMillis.getAsLong())))),
-                    Table.cell(page.say(note(each))));
+                                    : page.translate(DurationText.ago(Math.max(0, nowMillis - atMillis.getAsLong())))),
+                    Table.cell(page.translate(note(each))));
         }
         var text = new StringBuilder(table.text(page));
         findings(view).forEach((finding, nodes) -> text.append(line(finding, nodes, page)));
         if (view.takeovers().stream()
                 .flatMap(each -> each.resources().stream())
                 .anyMatch(each -> !each.worse().isEmpty())) {
-            text.append(
-                    page.painted(Tone.PLAIN, page.say("If these changes are intended: ark doctor --deep --accept"), 0));
+            text.append(page.painted(
+                    Tone.PLAIN, page.translate("If these changes are intended: ark doctor --deep --accept"), 0));
         }
         return text.toString();
     }
 
     private static Table.Cell result(RehearsalView.Result result, Page page) {
         return switch (result) {
-            case WOULD_FAIL -> Table.cell(page.say("would fail"), Tone.BAD);
-            case WORSE -> Table.cell(page.say("worse"), Tone.WARNING);
-            case UNAVAILABLE -> Table.cell(page.say("unavailable"), Tone.WARNING);
-            case UNKNOWN -> Table.cell(page.say("unknown"), Tone.WARNING);
-            case READY -> Table.cell(page.say("ready"), Tone.GOOD);
+            case WOULD_FAIL -> Table.cell(page.translate("would fail"), Tone.BAD);
+            case WORSE -> Table.cell(page.translate("worse"), Tone.WARNING);
+            case UNAVAILABLE -> Table.cell(page.translate("unavailable"), Tone.WARNING);
+            case UNKNOWN -> Table.cell(page.translate("unknown"), Tone.WARNING);
+            case READY -> Table.cell(page.translate("ready"), Tone.GOOD);
         };
     }
 
@@ -107,7 +107,7 @@ public final class RehearsalText {
 
     /** A finding with its nodes and its next step. The command is not wrapped, so that it can be copied. */
     private static String line(Finding finding, List<String> nodes, Page page) {
-        var text = page.say(
+        var text = page.translate(
                 finding.template(),
                 finding.tag(),
                 String.join(" ", nodes),
@@ -115,6 +115,6 @@ public final class RehearsalText {
         var next = finding.problem().advice();
         return page.paint().apply(finding.tone(), finding.tone() == Tone.QUIET ? "-" : "!") + " "
                 + page.painted(Tone.PLAIN, text, 2)
-                + (next.isEmpty() ? "" : "  " + Printable.of(page.say("Next: {}", next)) + "\n");
+                + (next.isEmpty() ? "" : "  " + Printable.of(page.translate("Next: {}", next)) + "\n");
     }
 }

@@ -18,7 +18,7 @@ public record ReportText(MonthReport report, Page page, ZoneId zone) {
     }
 
     private String title() {
-        return page.say("Cluster {}: report for {}", report.cluster(), report.month());
+        return page.translate("Cluster {}: report for {}", report.cluster(), report.month());
     }
 
     private List<String> notes() {
@@ -28,14 +28,14 @@ public record ReportText(MonthReport report, Page page, ZoneId zone) {
                 time(report.untilMillis()),
                 zone);
         return Stream.concat(Stream.of(period), report.caveats().stream())
-                .map(page::say)
+                .map(page::translate)
                 .toList();
     }
 
     private List<Section> sections() {
         return List.of(
                 Section.of(
-                        page.say("Services"),
+                        page.translate("Services"),
                         List.of("SERVICE", "FAILOVERS", "RECOVERIES", "SWITCHOVERS", "DOWN", "PLANNED DOWN"),
                         report.services(),
                         each -> List.of(
@@ -46,13 +46,16 @@ public record ReportText(MonthReport report, Page page, ZoneId zone) {
                                 length(each.unplannedMillis()),
                                 length(each.plannedMillis()))),
                 Section.of(
-                        page.say("Interruptions"),
+                        page.translate("Interruptions"),
                         List.of("TIME", "TOOK", "BY", "WHAT"),
                         report.interruptions(),
                         each -> List.of(
-                                time(each.atMillis()), length(each.tookMillis()), each.by(), page.say(each.text()))),
+                                time(each.atMillis()),
+                                length(each.tookMillis()),
+                                each.by(),
+                                page.translate(each.text()))),
                 Section.of(
-                        page.say("Rehearsals"),
+                        page.translate("Rehearsals"),
                         List.of("NODE", "DAYS", "WORSE", "WOULD FAIL"),
                         report.rehearsals(),
                         each -> List.of(each.node(), each.days(), each.daysWorse(), each.daysFailing())));

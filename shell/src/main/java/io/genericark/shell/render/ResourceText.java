@@ -103,8 +103,8 @@ public final class ResourceText {
                 .forEach(each -> values.putIfAbsent(
                         each.name(),
                         each.advisory()
-                                ? layout.say("{} (documented default)", each.defaultText())
-                                : layout.say("{} (default)", each.defaultText())));
+                                ? layout.translate("{} (documented default)", each.defaultText())
+                                : layout.translate("{} (default)", each.defaultText())));
         values.forEach((name, value) -> line(Message.of("parameter {}", name), value));
         resource.nodeParameters()
                 .forEach((node, own) ->
@@ -122,7 +122,9 @@ public final class ResourceText {
         names.forEach(name -> line(
                 Message.of("in force on {}", owner),
                 Message.of(
-                        "{} = {}, until the next restore", name, inForce.getOrDefault(name, layout.say("(not set)")))));
+                        "{} = {}, until the next restore",
+                        name,
+                        inForce.getOrDefault(name, layout.translate("(not set)")))));
         line("to apply now", "ark resource set " + resource.tag() + " --now");
     }
 
@@ -153,10 +155,12 @@ public final class ResourceText {
         resource.priorities().forEach((node, priority) -> {
             var status = snapshot.state().statusOf(resource.tag(), node);
             var since = status.sinceMillis() > 0
-                    ? layout.say(", since {}", DurationText.text(snapshot.millisSince(status.sinceMillis())))
+                    ? layout.translate(", since {}", DurationText.text(snapshot.millisSince(status.sinceMillis())))
                     : "";
             var note = status.note().isEmpty() ? "" : ", " + layout.relay(status.note());
-            line(Message.of("on {}", node), status.state() + ", " + layout.say("priority {}", priority) + since + note);
+            line(
+                    Message.of("on {}", node),
+                    status.state() + ", " + layout.translate("priority {}", priority) + since + note);
         });
     }
 
@@ -286,7 +290,7 @@ public final class ResourceText {
 
     private void line(Message name, Object value) {
         var label = layout.label(name, NAME_COLUMNS);
-        var shown = value instanceof Enum<?> constant ? word(constant) : layout.say("{}", value);
+        var shown = value instanceof Enum<?> constant ? word(constant) : layout.translate("{}", value);
         text.append(label).append(layout.painted(Paint.Tone.PLAIN, shown, Columns.of(label)));
     }
 }

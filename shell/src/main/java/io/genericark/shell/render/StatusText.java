@@ -29,7 +29,7 @@ public final class StatusText {
 
     public String text() {
         if (status.cluster().isEmpty()) {
-            var text = new StringBuilder(page.say("{} on {}", heading(), status.node()));
+            var text = new StringBuilder(page.translate("{} on {}", heading(), status.node()));
             status.problems()
                     .forEach(p -> text.append('\n').append(problem(p, page).stripTrailing()));
             return text.append('\n').toString();
@@ -37,17 +37,17 @@ public final class StatusText {
         var text = new StringBuilder(heading()).append('\n');
         text.append(nodes());
         if (!status.store().text().isEmpty()) {
-            text.append(page.painted(Tone.PLAIN, page.say(status.store()), 0));
+            text.append(page.painted(Tone.PLAIN, page.translate(status.store()), 0));
         }
         if (!status.upgrade().isEmpty()) {
-            text.append(page.painted(Tone.PLAIN, page.say(status.upgrade()), 0));
+            text.append(page.painted(Tone.PLAIN, page.translate(status.upgrade()), 0));
         }
         if (!status.fencing().isEmpty()) {
-            text.append(page.painted(Tone.PLAIN, page.say(status.fencing()), 0));
+            text.append(page.painted(Tone.PLAIN, page.translate(status.fencing()), 0));
         }
         text.append(
                 status.resources().isEmpty()
-                        ? page.say("no resources yet; create one: ark resource create") + "\n"
+                        ? page.translate("no resources yet; create one: ark resource create") + "\n"
                         : resources(status.resources()));
         if (!status.copies().isEmpty()) {
             text.append(copies());
@@ -63,8 +63,8 @@ public final class StatusText {
             table.row(
                     cell(copy.tag().value()),
                     cell(copy.node().value()),
-                    cell(sure(page.say(copy.role()))),
-                    cell(sure(page.say(copy.state())), copy.current() ? Tone.GOOD : Tone.WARNING),
+                    cell(markedIfUncertain(page.translate(copy.role()))),
+                    cell(markedIfUncertain(page.translate(copy.state())), copy.current() ? Tone.GOOD : Tone.WARNING),
                     cell(DataText.lag(copy, page)));
         }
         return table.text(page);
@@ -72,20 +72,20 @@ public final class StatusText {
 
     public String heading() {
         if (status.cluster().isEmpty()) {
-            return paint.apply(Tone.BAD, page.say("NO CLUSTER"));
+            return paint.apply(Tone.BAD, page.translate("NO CLUSTER"));
         }
-        return page.say("Cluster {}   {}   epoch {}   {}", status.cluster(), quorum(), status.epoch(), health());
+        return page.translate("Cluster {}   {}   epoch {}   {}", status.cluster(), quorum(), status.epoch(), health());
     }
 
     private String quorum() {
         var quorum = status.quorum();
         return quorum.isReached()
-                ? page.say("quorum {} of {}", quorum.reached(), quorum.voters())
+                ? page.translate("quorum {} of {}", quorum.reached(), quorum.voters())
                 : paint.apply(
                         Tone.BAD,
                         quorum.reached() >= quorum.needed() && quorum.voters() > 0
-                                ? page.say("NO QUORUM (no lease yet)")
-                                : page.say(
+                                ? page.translate("NO QUORUM (no lease yet)")
+                                : page.translate(
                                         "NO QUORUM ({} of {}, needs {})",
                                         quorum.reached(),
                                         quorum.voters(),
@@ -95,11 +95,12 @@ public final class StatusText {
     private String health() {
         var count = status.problems().size();
         return switch (status.health()) {
-            case OK -> paint.apply(Tone.GOOD, page.say("ok"));
+            case OK -> paint.apply(Tone.GOOD, page.translate("ok"));
             case DEGRADED ->
                 paint.apply(
-                        Tone.WARNING, page.say(count == 1 ? "degraded: {} problem" : "degraded: {} problems", count));
-            case NO_QUORUM -> paint.apply(Tone.BAD, page.say("data may be out of date"));
+                        Tone.WARNING,
+                        page.translate(count == 1 ? "degraded: {} problem" : "degraded: {} problems", count));
+            case NO_QUORUM -> paint.apply(Tone.BAD, page.translate("data may be out of date"));
         };
     }
 
@@ -111,15 +112,15 @@ public final class StatusText {
         for (var node : status.nodes()) {
             var row = new ArrayList<Table.Cell>();
             row.add(cell(node.node()));
-            row.add(cell(sure(page.say(NodeText.word(node.state()))), tone(node)));
-            row.add(cell(page.say(node.role())));
+            row.add(cell(markedIfUncertain(page.translate(NodeText.word(node.state()))), tone(node)));
+            row.add(cell(page.translate(node.role())));
             if (hasSites) {
                 row.add(cell(node.site().isEmpty() ? "-" : node.site()));
             }
             row.add(cell(node.version().isEmpty() ? "-" : node.version()));
-            row.add(cell(page.say(DurationText.ago(node.heardMillisAgo()))));
+            row.add(cell(page.translate(DurationText.ago(node.heardMillisAgo()))));
             row.add(cell(paths(node)));
-            row.add(cell(node.inService().isEmpty() ? "-" : sure(String.join(" ", node.inService()))));
+            row.add(cell(node.inService().isEmpty() ? "-" : markedIfUncertain(String.join(" ", node.inService()))));
             table.row(row);
         }
         return table.text(page);
@@ -150,8 +151,8 @@ public final class StatusText {
             table.row(
                     cell(indent.repeat(resource.depth()) + resource.tag()),
                     cell(resource.kit()),
-                    cell(sure(resource.state()), tone(resource)),
-                    cell(resource.on().isEmpty() ? "-" : sure(resource.on())),
+                    cell(markedIfUncertain(resource.state()), tone(resource)),
+                    cell(resource.on().isEmpty() ? "-" : markedIfUncertain(resource.on())),
                     cell(resource.on().isEmpty() ? "-" : DurationText.text(resource.sinceMillisAgo())),
                     cell(check(resource)),
                     cell(note(resource)));
@@ -171,39 +172,41 @@ public final class StatusText {
     private String check(ResourceRow resource) {
         return resource.on().isEmpty() || resource.checkedMillisAgo() < 0
                 ? "-"
-                : page.say(DurationText.ago(resource.checkedMillisAgo()));
+                : page.translate(DurationText.ago(resource.checkedMillisAgo()));
     }
 
     private String note(ResourceRow resource) {
-        var maintenance = resource.monitoring().equals("MAINTENANCE") ? page.say("in maintenance: not checked") : "";
-        var running = resource.running().isEmpty() ? "" : page.say("{} runs", resource.running());
+        var maintenance =
+                resource.monitoring().equals("MAINTENANCE") ? page.translate("in maintenance: not checked") : "";
+        var running = resource.running().isEmpty() ? "" : page.translate("{} runs", resource.running());
         return String.join(
                 "; ",
                 Stream.of(
-                                page.say(resource.doing()),
+                                page.translate(resource.doing()),
                                 running,
                                 maintenance,
-                                page.say(Message.of("{}", Message.unstructured(resource.note()))))
+                                page.translate(Message.of("{}", Message.unstructured(resource.note()))))
                         .filter(s -> !s.isEmpty())
                         .toList());
     }
 
     /** Appends a question mark to a state if the node has no quorum, and so does not know what has changed since. */
-    private String sure(String word) {
+    private String markedIfUncertain(String word) {
         return status.quorum().isReached() ? word : word + "?";
     }
 
     /** A line that says what is wrong and what to type. */
     public static String problem(ProblemRow problem, Page page) {
         return page.paint().apply(problem.severity() == Severity.ERROR ? Tone.BAD : Tone.WARNING, "!") + " "
-                + page.painted(Tone.PLAIN, page.say(problem.message()) + number(problem), 2);
+                + page.painted(Tone.PLAIN, page.translate(problem.message()) + number(problem), 2);
     }
 
     /** A line about something that does not affect the health. */
     public static String note(ProblemRow note, Page page) {
         return page.painted(
                 Tone.PLAIN,
-                page.say(note.severity() == Severity.INFO ? "note: {}" : "warning: {}", note.message()) + number(note),
+                page.translate(note.severity() == Severity.INFO ? "note: {}" : "warning: {}", note.message())
+                        + number(note),
                 0);
     }
 

@@ -67,7 +67,7 @@ public final class Table {
 
     /** Translates a heading, unless it has lower-case letters, which makes it the name of a node. */
     private static String heading(String text, Page page) {
-        return text.chars().anyMatch(Character::isLowerCase) ? text : page.say(text);
+        return text.chars().anyMatch(Character::isLowerCase) ? text : page.translate(text);
     }
 
     private int[] widths(List<List<Cell>> rows) {

@@ -18,7 +18,7 @@ public record TimingAdviceText(Page page, ZoneId zone) {
     public String text(TimingAdviceView advice) {
         return table(advice) + "\n"
                 + sentences(advice).stream()
-                        .map(line -> page.wrapped(page.say(line), 2))
+                        .map(line -> page.wrapped(page.translate(line), 2))
                         .collect(Collectors.joining());
     }
 
@@ -33,7 +33,7 @@ public record TimingAdviceText(Page page, ZoneId zone) {
                         millis(delays.guardLateMillis()),
                         delays.delayMillis() == 0
                                 ? "-"
-                                : page.say(
+                                : page.translate(
                                         "{} ms at {}",
                                         delays.delayMillis(),
                                         Document.time(delays.delayAtMillis(), zone))));

@@ -51,6 +51,6 @@ public final class TreeText {
     }
 
     private static String label(ResourceRow row, Page page) {
-        return row.tag() + "  " + row.state() + (row.on().isEmpty() ? "" : page.say(" on {}", row.on()));
+        return row.tag() + "  " + row.state() + (row.on().isEmpty() ? "" : page.translate(" on {}", row.on()));
     }
 }

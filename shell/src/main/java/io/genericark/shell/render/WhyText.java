@@ -8,10 +8,10 @@ public final class WhyText {
     private WhyText() {}
 
     public static String of(WhyView why, Page page, ZoneId zone) {
-        var text = new StringBuilder(page.wrapped(page.say(why.answer()), 2));
-        why.facts().forEach(f -> text.append(page.wrapped("  " + page.say(f), 4)));
+        var text = new StringBuilder(page.wrapped(page.translate(why.answer()), 2));
+        why.facts().forEach(f -> text.append(page.wrapped("  " + page.translate(f), 4)));
         if (!why.events().isEmpty()) {
-            text.append(page.say("Events:")).append('\n');
+            text.append(page.translate("Events:")).append('\n');
             var lines = new EventText(page, zone);
             why.events().forEach(e -> text.append(lines.line(e)));
         }

@@ -60,7 +60,7 @@ public record Console(
     }
 
     /** Writes a line for people to {@code err}. */
-    public void tell(String line) {
+    public void printErr(String line) {
         err.println(pages.get().paint().clean(line));
         err.flush();
     }

@@ -21,12 +21,12 @@ public record Interview(Questions questions, MachineAddresses here, String host,
     /** The cluster with its nodes; this machine is the first one. */
     public ClusterSettings nodes(ClusterSettings cluster, Ports ports) {
         var name = until("Name of this node", shortName(host), text -> NameRules.checked(text, "a node"));
-        questions.say("This machine has " + here.text() + ".");
+        questions.print("This machine has " + here.text() + ".");
         var self = until(
                 "Its address; if the nodes share several networks, one in each: A,B",
                 here.first().orElse(""),
                 text -> OwnEntry.checked(NodeEntry.of(name, text, NodeRole.VOTER, ports), here));
-        questions.say(
+        questions.print(
                 "Now the other nodes, such as node-b=10.0.0.12, or node-w=10.0.0.19 witness for one that only votes.");
         var all = cluster.with(self);
         while (true) {
@@ -47,7 +47,7 @@ public record Interview(Questions questions, MachineAddresses here, String host,
         if (cluster.nodes().size() < 2 || cluster.others().containsKey(ClusterSettings.PROFILE)) {
             return cluster;
         }
-        questions.say(
+        questions.print(
                 "The timing says how soon a silent node is declared lost. default: one site or region; wan: several"
                         + " regions, or busy machines; fast: idle machines in one rack.");
         return until("Timing", "default", text -> switch (text) {
@@ -71,7 +71,7 @@ public record Interview(Questions questions, MachineAddresses here, String host,
         if (cluster.nodes().size() != 2 || cluster.nodes().stream().anyMatch(node -> node.role() == NodeRole.WITNESS)) {
             return cluster;
         }
-        questions.say("Two nodes cannot tell whether the other one has died or is only cut off. A store decides: a"
+        questions.print("Two nodes cannot tell whether the other one has died or is only cut off. A store decides: a"
                 + " directory on NFS or EFS that both have mounted, or an object in S3.");
         return until(
                 "Store, such as /mnt/ark or s3://my-bucket/ark/" + cluster.name() + " (Enter: none)",
@@ -110,7 +110,7 @@ public record Interview(Questions questions, MachineAddresses here, String host,
             try {
                 return reader.apply(answer);
             } catch (IllegalArgumentException e) {
-                questions.say("  " + e.getMessage());
+                questions.print("  " + e.getMessage());
             }
         }
     }

@@ -13,7 +13,7 @@ public interface Questions {
      */
     String ask(String question, String byDefault);
 
-    void say(String text);
+    void print(String text);
 
     /** The user has typed Ctrl-C or Ctrl-D. */
     static CommandFailure stopped() {

@@ -58,7 +58,7 @@ public final class TerminalQuestions implements Questions, AutoCloseable {
     }
 
     @Override
-    public void say(String text) {
+    public void print(String text) {
         var page = new Page(terminal.getWidth() > 0 ? terminal.getWidth() : Page.UNLIMITED, Paint.NONE, Branches.ASCII);
         var sentence = text.stripLeading();
         var indent = text.substring(0, text.length() - sentence.length());

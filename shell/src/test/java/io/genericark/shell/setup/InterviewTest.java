@@ -45,7 +45,7 @@ class InterviewTest {
         }
 
         @Override
-        public void say(String text) {
+        public void print(String text) {
             said.add(text);
         }
     }

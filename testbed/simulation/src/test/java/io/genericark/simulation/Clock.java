@@ -28,7 +28,7 @@ final class Clock {
         stopped = true;
     }
 
-    void goOn(long trueNanos) {
+    void resume(long trueNanos) {
         sinceTrue = trueNanos;
         stopped = false;
     }

@@ -74,7 +74,7 @@ final class FaultInjector {
             case PAUSE_NODE -> {
                 if (process != null) {
                     process.pause();
-                    world.agenda.in(duration(), process::goOn);
+                    world.agenda.in(duration(), process::resume);
                 }
             }
             case STALL_MACHINE -> victim.stall(duration());

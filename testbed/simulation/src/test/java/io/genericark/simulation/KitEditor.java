@@ -39,13 +39,13 @@ final class KitEditor {
             default -> machine.kits.put(kit, ++editions);
         }
         world.trace.add(world.agenda.now(), "*", () -> "kits changed: " + kit + " on " + machine);
-        world.machines().forEach(m -> m.kits.tell());
+        world.machines().forEach(m -> m.kits.report());
     }
 
     /** Gives all machines the same kits, as {@code ark kit push} does. */
     void push() {
         world.machines().forEach(machine -> KITS.forEach(kit -> machine.kits.put(kit, editions)));
-        world.machines().forEach(machine -> machine.kits.tell());
+        world.machines().forEach(machine -> machine.kits.report());
     }
 
     /** Restores missing kits when everything is healed; differences between kits stay. */
@@ -56,7 +56,7 @@ final class KitEditor {
                     machine.kits.put(kit, editions);
                 }
             }
-            machine.kits.tell();
+            machine.kits.report();
         }
     }
 }

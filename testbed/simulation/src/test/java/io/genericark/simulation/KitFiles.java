@@ -36,7 +36,7 @@ final class KitFiles {
     }
 
     /** Sends the node a report of its kits, as they are at the time of its delivery; a later change sends another report. */
-    void tell() {
+    void report() {
         if (world.plan.kitGapMillis() == 0) {
             return;
         }

@@ -189,18 +189,18 @@ final class Machine {
             world.trace.add(world.agenda.now(), id, () -> "is " + how);
             power = how;
             world.disturbances.machine(this);
-            world.agenda.in(forNanos, this::goOn);
+            world.agenda.in(forNanos, this::resume);
         }
     }
 
-    void goOn() {
+    void resume() {
         if (power != Power.STALLED && power != Power.FROZEN) {
             return;
         }
         var frozen = power == Power.FROZEN;
         var aged = frozen && sign == Sign.JUMP ? world.agenda.now() - frozenAt : 0;
         if (frozen) {
-            clock.goOn(world.agenda.now());
+            clock.resume(world.agenda.now());
             unseenNanos += sign == Sign.NONE ? world.agenda.now() - frozenAt : 0;
         }
         power = Power.ON;
@@ -256,7 +256,7 @@ final class Machine {
             durableIncarnation++;
             process = new NodeProcess(this, durableIncarnation);
             process.start(durableIndex);
-            kits.tell();
+            kits.report();
         }
     }
 

@@ -68,7 +68,7 @@ final class NodeProcess {
         world.trace.add(world.agenda.now(), self, () -> "node process is stopped");
     }
 
-    void goOn() {
+    void resume() {
         if (paused) {
             paused = false;
             world.trace.add(world.agenda.now(), self, () -> "node process goes on");

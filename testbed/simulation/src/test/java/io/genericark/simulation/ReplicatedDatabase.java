@@ -268,12 +268,12 @@ final class ReplicatedDatabase implements Invariant {
         var count = primary.waitsFor.count();
         int upTo = count == 0 ? primary.writes.size() : confirmed.size() < count ? 0 : confirmed.get(count - 1);
         if (upTo > primary.acknowledged) {
-            var isNews = acknowledged.addAll(primary.writes.subList(primary.acknowledged, upTo).stream()
+            var hasNewWrites = acknowledged.addAll(primary.writes.subList(primary.acknowledged, upTo).stream()
                     .filter(write -> write.epoch() == primary.term)
                     .toList());
             primary.acknowledged = upTo;
             var owner = world.log.newest().placementOf(TAG).owner();
-            if (isNews && owner != null && !owner.equals(node)) {
+            if (hasNewWrites && owner != null && !owner.equals(node)) {
                 requireAll(owner);
             }
         }

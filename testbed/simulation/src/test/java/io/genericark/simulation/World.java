@@ -313,11 +313,11 @@ final class World {
         network.healAll();
         store.heal();
         for (var machine : machines.values()) {
-            machine.goOn();
+            machine.resume();
             machine.applyAgain();
             var process = machine.process();
             if (process != null) {
-                process.goOn();
+                process.resume();
             }
         }
         if (!operations.occur()) {

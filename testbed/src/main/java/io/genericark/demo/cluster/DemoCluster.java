@@ -160,7 +160,7 @@ public final class DemoCluster implements AutoCloseable {
     }
 
     private void form() throws IOException {
-        timeline.tell("demo", "starting " + nodes + " in " + directory);
+        timeline.add("demo", "starting " + nodes + " in " + directory);
         for (var process : processes.values()) {
             run(process);
             events.follow(process.node(), process.files().adminSocket());
@@ -182,10 +182,10 @@ public final class DemoCluster implements AutoCloseable {
                 clientPath.asked(aws) + " answers, and its node says that it is in service",
                 () -> client.answered() < enough
                         ? Optional.empty()
-                        : client.answeredBy().filter(this::saysInService));
+                        : client.answeredBy().filter(this::reportsInService));
     }
 
-    private boolean saysInService(NodeId node) {
+    private boolean reportsInService(NodeId node) {
         return admin.snapshot(node)
                 .filter(reply ->
                         reply.state().statusOf(DemoResources.WEB, node).state().inService())
@@ -263,8 +263,8 @@ public final class DemoCluster implements AutoCloseable {
     }
 
     /** Whether the cluster has told of an event with this text in it. */
-    public boolean toldOf(String text) {
-        return events.toldOf(text);
+    public boolean hasEventWith(String text) {
+        return events.hasEventWith(text);
     }
 
     /** Waits until every node that runs is joined, and says so of all. */
@@ -312,7 +312,7 @@ public final class DemoCluster implements AutoCloseable {
     }
 
     public void start(NodeId node) throws IOException {
-        timeline.tell("demo", "starting " + node);
+        timeline.add("demo", "starting " + node);
         run(process(node));
     }
 
@@ -332,7 +332,7 @@ public final class DemoCluster implements AutoCloseable {
 
     /** SIGKILL to node, kit-host, guard and services, as when a machine loses power. */
     public void kill(NodeId node) {
-        timeline.tell("demo", "SIGKILL to everything of " + node + ": node, kit-host, guard, service");
+        timeline.add("demo", "SIGKILL to everything of " + node + ": node, kit-host, guard, service");
         process(node).killEverything();
     }
 
@@ -342,7 +342,7 @@ public final class DemoCluster implements AutoCloseable {
         if (servers.isEmpty()) {
             throw new ScenarioFailed("no service runs on " + node);
         }
-        timeline.tell("demo", "SIGKILL to the service on " + node + ", pid " + servers);
+        timeline.add("demo", "SIGKILL to the service on " + node + ", pid " + servers);
         servers.forEach(pid -> Signals.process(pid, Signals.Signal.KILL));
     }
 
@@ -352,12 +352,12 @@ public final class DemoCluster implements AutoCloseable {
     }
 
     public void freeze(NodeId node) {
-        timeline.tell("demo", "SIGSTOP to the node process of " + node);
+        timeline.add("demo", "SIGSTOP to the node process of " + node);
         process(node).freeze();
     }
 
     public void thaw() {
-        timeline.tell("demo", "SIGCONT to every node");
+        timeline.add("demo", "SIGCONT to every node");
         processes.values().forEach(NodeProcess::thaw);
     }
 
@@ -368,9 +368,9 @@ public final class DemoCluster implements AutoCloseable {
 
     /** Gives a command of {@code ark} at a node once, and shows what it prints. Blocks. */
     public CommandOutput ask(NodeId through, String line) {
-        timeline.tell("demo", line);
+        timeline.add("demo", line);
         var said = orders.ask(through, line);
-        said.text().lines().forEach(printed -> timeline.tell(through.value(), printed));
+        said.text().lines().forEach(printed -> timeline.add(through.value(), printed));
         return said;
     }
 
@@ -385,13 +385,13 @@ public final class DemoCluster implements AutoCloseable {
 
     /** Heartbeats and consensus of this node reach nobody, and nobody's reach it. */
     public void partition(NodeId node) {
-        timeline.tell("demo", "cutting " + node + " off from the other nodes");
+        timeline.add("demo", "cutting " + node + " off from the other nodes");
         network.cutOff(node);
     }
 
     /** Undoes partitions and faults of AWS. */
     public void heal() {
-        timeline.tell("demo", "network and AWS are whole again");
+        timeline.add("demo", "network and AWS are whole again");
         network.repair();
         aws.liftFaults();
     }
@@ -414,7 +414,7 @@ public final class DemoCluster implements AutoCloseable {
             try {
                 opened.pop().close();
             } catch (Exception e) {
-                timeline.tell("demo", "while ending: " + e);
+                timeline.add("demo", "while ending: " + e);
             }
         }
         if (!filesKept) {

@@ -41,15 +41,15 @@ final class EventFollower implements AutoCloseable {
 
     private boolean take(AdminReply reply) {
         if (reply instanceof AdminReply.Event(var event)) {
-            tell(event);
+            record(event);
             return !closed;
         }
         return false;
     }
 
-    private synchronized void tell(ClusterEvent event) {
+    private synchronized void record(ClusterEvent event) {
         if (!closed && told.add(event)) {
-            timeline.tell("cluster", shortened(event.text()));
+            timeline.add("cluster", shortened(event.text()));
         }
     }
 
@@ -61,7 +61,7 @@ final class EventFollower implements AutoCloseable {
     }
 
     /** Whether an event with this text in it was told. */
-    synchronized boolean toldOf(String text) {
+    synchronized boolean hasEventWith(String text) {
         return told.stream().anyMatch(event -> event.text().contains(text));
     }
 

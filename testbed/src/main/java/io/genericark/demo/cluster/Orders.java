@@ -50,11 +50,11 @@ final class Orders {
 
     /** Gives one, again where the answer did not come or the cluster was not ready for it. Blocks until it has its effect. */
     void give(NodeId through, String line) {
-        timeline.tell("demo", line);
+        timeline.add("demo", line);
         var effect = effect(List.of(line.split(" ")));
         Waiting.until(
                 "the effect of: " + line,
-                () -> sees(through, effect) || say(through, line) == 0 || sees(through, effect));
+                () -> sees(through, effect) || run(through, line) == 0 || sees(through, effect));
     }
 
     private boolean sees(NodeId node, Predicate<ClusterState> effect) {
@@ -72,14 +72,14 @@ final class Orders {
         return new CommandOutput(code, said.toString().strip());
     }
 
-    private int say(NodeId through, String line) {
+    private int run(NodeId through, String line) {
         var said = ask(through, line);
         var code = said.code();
         var complaint = code == 0 ? "" : "exit code " + code + ": " + said.text();
         if (!complaint.equals(lastComplaint)) {
             lastComplaint = complaint;
             if (!complaint.isEmpty()) {
-                timeline.tell("demo", complaint);
+                timeline.add("demo", complaint);
             }
         }
         return code;

@@ -90,7 +90,7 @@ public final class OwnerWatch implements AutoCloseable {
             current.remove(node);
         }
         if (answers == (run == null)) {
-            timeline.tell("watcher", node + (answers ? " serves" : " does not serve any more"));
+            timeline.add("watcher", node + (answers ? " serves" : " does not serve any more"));
         }
     }
 

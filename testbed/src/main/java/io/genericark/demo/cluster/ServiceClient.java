@@ -88,7 +88,7 @@ public final class ServiceClient implements AutoCloseable {
         }
         requests++;
         if (down || !last.equals(Optional.of(node))) {
-            timeline.tell("client", asked + " answers: " + node);
+            timeline.add("client", asked + " answers: " + node);
             changes.put(answer.receivedNanos(), Optional.of(node));
         }
         down = false;
@@ -105,7 +105,7 @@ public final class ServiceClient implements AutoCloseable {
         if (!down && sentNanos > newest) {
             changes.put(sentNanos, Optional.empty());
             down = true;
-            timeline.tell(
+            timeline.add(
                     "client",
                     asked + " does not answer; it leads to "
                             + node.map(NodeId::value).orElse("no node"));

@@ -15,7 +15,7 @@ public final class Timeline {
     }
 
     /** {@code who} is who speaks: the demo, the client, the watcher, or the cluster. */
-    public synchronized void tell(String who, String text) {
+    public synchronized void add(String who, String text) {
         printer.accept(
                 String.format(Locale.ROOT, "%8.3f  %-8s %s", (System.nanoTime() - startNanos) / NANOS, who, text));
     }

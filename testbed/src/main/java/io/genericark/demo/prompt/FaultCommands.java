@@ -121,7 +121,7 @@ final class FaultCommands {
         if (!AwsPlace.REGIONS.contains(region)) {
             return "there is no region " + region + "; there are " + AwsPlace.REGIONS;
         }
-        cluster.timeline().tell("demo", region + " is down until: reset");
+        cluster.timeline().add("demo", region + " is down until: reset");
         cluster.aws().refuse(region);
         if (cluster.clientPath() == ClientPath.CROSS_REGION) {
             cluster.aws().isolate(region);
@@ -137,7 +137,7 @@ final class FaultCommands {
             return "this needs the demo with several regions. Next: ark demo --ui";
         }
         cluster.timeline()
-                .tell(
+                .add(
                         "demo",
                         "deleting the route to the VIP from "
                                 + cluster.aws().regions().deleteRouteOfClients());

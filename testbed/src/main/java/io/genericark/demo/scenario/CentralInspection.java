@@ -63,7 +63,7 @@ final class CentralInspection implements Scenario {
                         "clients in " + region + " pass the firewalls of " + passed + " instead of " + expected);
             }
             cluster.timeline()
-                    .tell(
+                    .add(
                             owner.value(),
                             "clients in " + region + " arrive through the firewall in " + String.join(" and ", passed));
         }

@@ -70,7 +70,7 @@ final class Database implements Scenario {
     /** Replication is cut, the owner writes alone and dies. The service has to wait for it. */
     private static void dieAlone(DemoCluster cluster, NodeId owner, NodeId other, Path directory, Ledger ledger)
             throws IOException {
-        cluster.timeline().tell("demo", "replication is cut; DRBD would call its handler, which gives this command");
+        cluster.timeline().add("demo", "replication is cut; DRBD would call its handler, which gives this command");
         var cut = Files.createFile(directory.resolve("link-down"));
         require(cluster, owner, "ark data outdate disk", 0);
         require(cluster, other, "ark data outdate disk", REFUSED);

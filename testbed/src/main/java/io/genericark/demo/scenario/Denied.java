@@ -25,18 +25,18 @@ final class Denied implements Scenario {
     @Override
     public String run(DemoCluster cluster) {
         var owner = cluster.awaitService();
-        cluster.timeline().tell("demo", "EC2 denies ReplaceRoute to everybody");
+        cluster.timeline().add("demo", "EC2 denies ReplaceRoute to everybody");
         cluster.aws().deny("ReplaceRoute");
         cluster.kill(owner);
         var through = Succession.other(cluster, owner).orElseThrow();
         Waiting.until("the cluster has tried every node", () -> isOut(cluster, through));
-        Waiting.until("an event names " + RIGHT, () -> cluster.toldOf(RIGHT));
+        Waiting.until("an event names " + RIGHT, () -> cluster.hasEventWith(RIGHT));
         if (!cluster.watch().serving().isEmpty()) {
             throw new ScenarioFailed("served although its VIP could not be moved: "
                     + cluster.watch().serving());
         }
         cluster.heal();
-        cluster.timeline().tell("demo", "ark resource clear " + DemoResources.WEB);
+        cluster.timeline().add("demo", "ark resource clear " + DemoResources.WEB);
         cluster.admin()
                 .bringAbout(
                         through,

@@ -82,7 +82,7 @@ final class Everywhere {
                 () -> status(cluster, owner)
                         .filter(it ->
                                 it.state() == ResourceState.ISU && it.note().contains(region)));
-        cluster.timeline().tell(owner.value(), "vip is in service with a warning: " + seen.note());
+        cluster.timeline().add(owner.value(), "vip is in service with a warning: " + seen.note());
     }
 
     /** Waits until the cluster says that the VIP is in service on this node, and nothing is wrong with it. */
@@ -92,7 +92,7 @@ final class Everywhere {
                 () -> status(cluster, owner)
                         .filter(it -> it.state() == ResourceState.ISP)
                         .isPresent());
-        cluster.timeline().tell(owner.value(), "vip has no warning any more");
+        cluster.timeline().add(owner.value(), "vip has no warning any more");
     }
 
     private static Optional<ResourceStatus> status(DemoCluster cluster, NodeId owner) {

@@ -68,6 +68,6 @@ final class NoQuorum implements Scenario {
                 () -> cluster.admin()
                         .snapshot(owner)
                         .filter(reply -> reply.node().quorum() == NodeReport.Quorum.NO));
-        cluster.timeline().tell(owner.value(), "NO QUORUM; " + said.node().gripReason());
+        cluster.timeline().add(owner.value(), "NO QUORUM; " + said.node().gripReason());
     }
 }

@@ -49,7 +49,7 @@ final class OnPremises implements Scenario {
         var third = Succession.await(cluster, second);
         Takeover.requireAllLeadTo(cluster, third);
 
-        cluster.timeline().tell("demo", "removing the allowed prefix, a return route and a rule of the security group");
+        cluster.timeline().add("demo", "removing the allowed prefix, a return route and a rule of the security group");
         cluster.aws().hybrid().damage();
         require(
                 walk(cluster, third, "ark vip verify vip"),

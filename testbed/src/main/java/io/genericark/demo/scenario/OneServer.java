@@ -59,14 +59,14 @@ final class OneServer implements Scenario {
             if (!lines(alerts).contains(node + " reboots")) {
                 throw new ScenarioFailed(node + " reboots without an alert");
             }
-            cluster.timeline().tell("demo", node + " has asked for a reboot; the demo ends all its processes instead");
+            cluster.timeline().add("demo", node + " has asked for a reboot; the demo ends all its processes instead");
             cluster.kill(node);
         }
         cluster.start(node);
         cluster.awaitService();
         Waiting.until(
                 "an alert says that " + node + " is back", () -> lines(alerts).contains(node + " is back"));
-        lines(alerts).lines().forEach(line -> cluster.timeline().tell("alert", line));
+        lines(alerts).lines().forEach(line -> cluster.timeline().add("alert", line));
         return "stayed=" + node + " reboots=1";
     }
 
@@ -88,14 +88,14 @@ final class OneServer implements Scenario {
         cluster.freeze(node);
         cluster.killService(node);
         var socket = Waiting.untilPresent("port " + port + " is free", () -> bind(port));
-        cluster.timeline().tell("demo", "a stuck program holds port " + port + " until the next reboot");
+        cluster.timeline().add("demo", "a stuck program holds port " + port + " until the next reboot");
         Thread.ofVirtual().name("occupant").start(() -> {
             try {
                 while (true) {
                     socket.accept().close();
                 }
             } catch (IOException e) {
-                cluster.timeline().tell("demo", "port " + port + " is free again: " + e.getMessage());
+                cluster.timeline().add("demo", "port " + port + " is free again: " + e.getMessage());
             }
         });
         cluster.thaw();

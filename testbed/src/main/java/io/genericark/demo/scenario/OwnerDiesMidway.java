@@ -46,7 +46,7 @@ final class OwnerDiesMidway implements Scenario {
     private long killMidway(DemoCluster cluster, NodeId first, NodeId second) {
         var aws = cluster.aws();
         var regions = aws.regions();
-        cluster.timeline().tell("demo", HELD_UP + " in " + regions.regionOf(second) + " gets no answer");
+        cluster.timeline().add("demo", HELD_UP + " in " + regions.regionOf(second) + " gets no answer");
         aws.hang(regions.regionOf(second), HELD_UP);
         var before = aws.performed(clientPath().writeActions());
         cluster.order(first, "ark switchover " + DemoResources.WEB + " --to " + second + " --yes --no-wait");

@@ -35,7 +35,7 @@ final class RegionDown implements Scenario {
         var clients = regions.regionOfClients();
         var first = cluster.awaitService();
 
-        cluster.timeline().tell("demo", "the API of " + clients + " refuses all calls");
+        cluster.timeline().add("demo", "the API of " + clients + " refuses all calls");
         aws.refuse(clients);
         cluster.kill(first);
         var second = Succession.await(cluster, first);
@@ -44,15 +44,14 @@ final class RegionDown implements Scenario {
         cluster.start(first);
         cluster.awaitAllJoined();
         cluster.awaitKits(first);
-        cluster.timeline().tell("demo", "the API of " + clients + " answers no call");
+        cluster.timeline().add("demo", "the API of " + clients + " answers no call");
         aws.hang(clients);
         cluster.order(second, "ark switchover " + DemoResources.WEB + " --to " + first + " --yes");
         var back = Succession.await(cluster, second);
         requireRepaired(cluster, clients, back, List.of(clients, regions.regionOf(second), regions.regionOf(back)));
 
         var lost = regions.regionOf(back);
-        cluster.timeline()
-                .tell("demo", lost + " is lost: its API refuses all calls, and no packet crosses its borders");
+        cluster.timeline().add("demo", lost + " is lost: its API refuses all calls, and no packet crosses its borders");
         aws.refuse(lost);
         aws.isolate(lost);
         cluster.kill(back);

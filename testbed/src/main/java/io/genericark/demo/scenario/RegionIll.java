@@ -48,7 +48,7 @@ final class RegionIll implements Scenario {
         // A restore that waited for that region would outlast the scenario's patience.
         cluster.order(owner, "ark resource set vip --policy restore-timeout=1h");
         cluster.awaitKits(target);
-        cluster.timeline().tell("demo", "the API of " + region + " throttles every write");
+        cluster.timeline().add("demo", "the API of " + region + " throttles every write");
         cluster.aws().throttleWrites(region);
         cluster.order(owner, "ark switchover " + DemoResources.WEB + " --to " + target + " --yes");
 
@@ -63,8 +63,7 @@ final class RegionIll implements Scenario {
 
     private static NodeId leaveSlowRegion(DemoCluster cluster, NodeId owner) {
         var region = cluster.aws().regions().regionOf(owner);
-        cluster.timeline()
-                .tell("demo", "every call to the API of " + region + " takes " + SLOW_CALL.toSeconds() + " s");
+        cluster.timeline().add("demo", "every call to the API of " + region + " takes " + SLOW_CALL.toSeconds() + " s");
         cluster.aws().slowDown(region, SLOW_CALL);
         cluster.kill(owner);
 
@@ -73,7 +72,7 @@ final class RegionIll implements Scenario {
         requireNamed(cluster, next, "ark vip repair vip", region);
         requireNamed(cluster, next, "ark vip verify vip", region);
         Everywhere.requireAllLeadTo(cluster, next);
-        cluster.timeline().tell("demo", "all clients reach " + next + ", and " + region + " is still slow");
+        cluster.timeline().add("demo", "all clients reach " + next + ", and " + region + " is still slow");
         Everywhere.awaitNoWarning(cluster, next);
         return next;
     }

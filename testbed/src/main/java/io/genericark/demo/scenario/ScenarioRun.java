@@ -28,7 +28,7 @@ public final class ScenarioRun {
 
     /** Runs the scenario, and blocks until it is over and everything is cleaned up. */
     public Verdict run() {
-        timeline.tell("demo", scenario.name() + ": " + scenario.promise());
+        timeline.add("demo", scenario.name() + ": " + scenario.promise());
         try (var cluster =
                 DemoCluster.start(nodes, scenario.clientPath(), scenario.settings(), installation, timeline)) {
             return run(cluster);

@@ -48,7 +48,7 @@ final class ScheduledReboot implements Scenario {
         Takeover.requireAllLeadTo(cluster, successor);
         var epoch = state(cluster, successor).epoch();
 
-        cluster.timeline().tell("demo", "the time of the reboot has come");
+        cluster.timeline().add("demo", "the time of the reboot has come");
         cluster.kill(owner);
         cluster.awaitLost(owner, successor);
         notices.clear();
@@ -64,7 +64,7 @@ final class ScheduledReboot implements Scenario {
     private static void announce(DemoCluster cluster, Notices notices, NodeId node, Duration ahead) {
         var time = Instant.now().plus(ahead).truncatedTo(ChronoUnit.SECONDS);
         cluster.timeline()
-                .tell(
+                .add(
                         "demo",
                         "EC2 schedules a reboot of " + node + " for " + time + ", "
                                 + DurationText.in(ahead.toMillis()));

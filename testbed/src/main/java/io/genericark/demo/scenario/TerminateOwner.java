@@ -25,12 +25,12 @@ final class TerminateOwner implements Scenario {
         var regions = cluster.aws().regions();
         var first = cluster.awaitService();
         cluster.awaitSuccessorOf(first);
-        cluster.timeline().tell("demo", "EC2 terminates the instance of " + first);
+        cluster.timeline().add("demo", "EC2 terminates the instance of " + first);
         regions.instance(first).terminate();
         cluster.kill(first);
         var second = Succession.await(cluster, first);
         Everywhere.requireAllLeadTo(cluster, second);
-        cluster.timeline().tell("demo", "clients in " + String.join(", ", regions.names()) + " reach " + second);
+        cluster.timeline().add("demo", "clients in " + String.join(", ", regions.names()) + " reach " + second);
         return Succession.moved(first, second) + " " + clientPath().writes(cluster.aws());
     }
 }

@@ -19,7 +19,7 @@ final class Throttle implements Scenario {
     @Override
     public String run(DemoCluster cluster) {
         var owner = cluster.awaitService();
-        cluster.timeline().tell("demo", "EC2 throttles half of all calls");
+        cluster.timeline().add("demo", "EC2 throttles half of all calls");
         cluster.aws().throttle(HALF);
         cluster.kill(owner);
         var successor = Succession.await(cluster, owner);

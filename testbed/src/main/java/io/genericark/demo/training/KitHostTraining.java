@@ -120,7 +120,7 @@ final class KitHostTraining {
     }
 
     private void actions(Map<String, Map<String, String>> kits) throws IOException {
-        say(new ToHost.Lease(Boottime.nanos() + AMPLE.toNanos()));
+        send(new ToHost.Lease(Boottime.nanos() + AMPLE.toNanos()));
         for (var action : ACTIONS) {
             for (var kit : kits.entrySet()) {
                 perform(kit.getKey(), action, kit.getValue());
@@ -130,7 +130,7 @@ final class KitHostTraining {
 
     private void perform(String kit, KitAction action, Map<String, String> parameters) throws IOException {
         var id = ++actions;
-        say(new ToHost.Start(new ActionRequest(id, kit, "", kit, action, parameters, 1, 1, AMPLE.toMillis())));
+        send(new ToHost.Start(new ActionRequest(id, kit, "", kit, action, parameters, 1, 1, AMPLE.toMillis())));
         for (var line = fromHost.readLine(); line != null; line = fromHost.readLine()) {
             if (Wire.fromHost(line) instanceof FromHost.Finished finished && finished.actionId() == id) {
                 System.out.println(kit + " " + action.word() + ": " + finished.outcome() + " " + finished.reason());
@@ -140,7 +140,7 @@ final class KitHostTraining {
         throw new IOException("the kit-host ended during " + action.word() + " of " + kit);
     }
 
-    private void say(ToHost message) throws IOException {
+    private void send(ToHost message) throws IOException {
         toHost.write(Wire.line(message) + "\n");
         toHost.flush();
     }

@@ -83,18 +83,18 @@ public final class AwsErrors {
     public static KitException translate(AwsCall call, SdkException error) {
         for (Throwable at = error; at != null; at = at.getCause()) {
             if (at instanceof RoleNotAssumed unsent) {
-                return unsent.told(call);
+                return unsent.toFailure(call);
             }
             if (at instanceof ProxiedHttpClient.ProxyFailure proxy) {
                 String why = proxy.getMessage() + " (" + root(error) + ")";
                 String next = "check that proxy, and HTTPS_PROXY and NO_PROXY of this node";
                 return isUnreachable(error)
-                        ? told(call, TRANSIENT, why, next, error)
+                        ? failure(call, TRANSIENT, why, next, error)
                         : unanswered(call, why, next, error);
             }
         }
         if (WrongTime.isReasonFor(error)) {
-            return told(
+            return failure(
                     call,
                     TRANSIENT,
                     "this node's clock is wrong, so " + call.region() + " refused " + call.action(),
@@ -106,7 +106,7 @@ public final class AwsErrors {
             return answered(call, answered);
         }
         if (isUnreachable(error)) {
-            return told(
+            return failure(
                     call,
                     TRANSIENT,
                     "the endpoint in " + call.region() + " cannot be reached (" + root(error) + ")",
@@ -114,14 +114,14 @@ public final class AwsErrors {
                     error);
         }
         if (error instanceof ApiCallTimeoutException && call.effect() == Effect.READ) {
-            return told(
+            return failure(
                     call,
                     TRANSIENT,
                     "no answer from " + call.region() + " within the time of the action",
                     "raise the resource's policy check-timeout for a check, or restore-timeout for a restore; if no call is ever answered, check this node's way to AWS",
                     error);
         }
-        if (says(error, NO_CREDENTIALS)) {
+        if (mentions(error, NO_CREDENTIALS)) {
             return withoutCredentials(call, error);
         }
         return unanswered(
@@ -148,7 +148,7 @@ public final class AwsErrors {
     /** Whether a failure is only throttling, which passes by itself. */
     public static boolean isThrottled(KitException failure) {
         return failure.getCause() instanceof AwsServiceException error
-                && (THROTTLED.contains(codeOf(error)) || saysThrottled(error));
+                && (THROTTLED.contains(codeOf(error)) || reportsThrottling(error));
     }
 
     /**
@@ -156,8 +156,8 @@ public final class AwsErrors {
      * way as a missing instance profile.
      */
     private static KitException withoutCredentials(AwsCall call, SdkException error) {
-        return says(error, "Failed to load credentials from IMDS")
-                ? told(
+        return mentions(error, "Failed to load credentials from IMDS")
+                ? failure(
                         call,
                         TRANSIENT,
                         "no AWS credentials were found, or the instance metadata service did not answer (" + root(error)
@@ -165,7 +165,7 @@ public final class AwsErrors {
                         "nothing if it passes; otherwise attach an instance profile to this instance and enable its"
                                 + " metadata service",
                         error)
-                : told(
+                : failure(
                         call,
                         DENIED,
                         "this node has no AWS credentials (" + root(error) + ")",
@@ -173,7 +173,7 @@ public final class AwsErrors {
                         error);
     }
 
-    private static boolean saysThrottled(AwsServiceException error) {
+    private static boolean reportsThrottling(AwsServiceException error) {
         return error.isThrottlingException() || error.statusCode() == 429;
     }
 
@@ -187,10 +187,10 @@ public final class AwsErrors {
         if (entry != null) {
             String why = entry.why().formatted(call.action()) + " (" + code + " in " + call.region() + ": "
                     + messageOf(error) + ")";
-            return told(call, entry.kind(), why, entry.next().formatted(call.action()), error);
+            return failure(call, entry.kind(), why, entry.next().formatted(call.action()), error);
         }
-        if (saysThrottled(error)) {
-            return told(
+        if (reportsThrottling(error)) {
+            return failure(
                     call,
                     TRANSIENT,
                     call.action() + " is throttled in " + call.region() + " (" + code + ")",
@@ -201,7 +201,7 @@ public final class AwsErrors {
         if (error.statusCode() >= 500) {
             return unanswered(call, said, RETRY, error);
         }
-        return told(
+        return failure(
                 call,
                 code.endsWith(".NotFound") ? DENIED : BROKEN,
                 said,
@@ -217,10 +217,10 @@ public final class AwsErrors {
                         why,
                         isAnyOf(error, ProxiedHttpClient.ProxyFailure.class) ? next : NO_STEP,
                         error)
-                : told(call, TRANSIENT, why, next, error);
+                : failure(call, TRANSIENT, why, next, error);
     }
 
-    private static KitException told(AwsCall call, Kind kind, String why, String next, SdkException error) {
+    private static KitException failure(AwsCall call, Kind kind, String why, String next, SdkException error) {
         return new KitException(kind, call.what(), why, next, error);
     }
 
@@ -239,7 +239,7 @@ public final class AwsErrors {
                 : message.replaceFirst("\\s*Encoded authorization failure message:.*", "");
     }
 
-    private static boolean says(SdkException error, String words) {
+    private static boolean mentions(SdkException error, String words) {
         String message = error.getMessage();
         return message != null && message.contains(words);
     }

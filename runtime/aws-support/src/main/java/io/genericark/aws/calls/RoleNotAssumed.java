@@ -23,7 +23,7 @@ final class RoleNotAssumed extends SdkClientException {
     }
 
     /** Translates this into the failure of the call that needs the role. The call was not sent and has changed nothing. */
-    KitException told(AwsCall call) {
+    KitException toFailure(AwsCall call) {
         if (reason instanceof ApiCallTimeoutException || reason instanceof ApiCallAttemptTimeoutException) {
             return new KitException(
                     Kind.TRANSIENT,

@@ -168,7 +168,7 @@ final class ProcessMarks {
     private static boolean anyThread(Path process, Question question) {
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(process.resolve("task"))) {
             for (Path thread : threads) {
-                if (!thread.endsWith(String.valueOf(process.getFileName())) && isSo(thread, question)) {
+                if (!thread.endsWith(String.valueOf(process.getFileName())) && holdsFor(thread, question)) {
                     return true;
                 }
             }
@@ -178,7 +178,7 @@ final class ProcessMarks {
         }
     }
 
-    private static boolean isSo(Path thread, Question question) {
+    private static boolean holdsFor(Path thread, Question question) {
         try {
             return question.ask(thread);
         } catch (IOException e) {

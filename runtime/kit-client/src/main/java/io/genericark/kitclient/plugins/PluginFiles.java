@@ -219,15 +219,15 @@ public final class PluginFiles {
         }
         return new PluginFile(
                 path,
-                said(said, "Plugin-Id", enabled(String.valueOf(path.getFileName()))),
-                said(said, "Plugin-Version", ""),
-                said(said, "Plugin-Requires", ""),
-                said(said, "Plugin-Provider", ""),
-                needs(said(said, "Plugin-Dependencies", "")),
+                attribute(said, "Plugin-Id", enabled(String.valueOf(path.getFileName()))),
+                attribute(said, "Plugin-Version", ""),
+                attribute(said, "Plugin-Requires", ""),
+                attribute(said, "Plugin-Provider", ""),
+                needs(attribute(said, "Plugin-Dependencies", "")),
                 state);
     }
 
-    private static String said(Attributes attributes, String name, String otherwise) {
+    private static String attribute(Attributes attributes, String name, String otherwise) {
         String value = attributes.getValue(name);
         return value == null ? otherwise : value;
     }

@@ -46,13 +46,13 @@ final class LoginWatch {
     }
 
     private void watch() {
-        while (goesOn()) {
+        while (keepWatching()) {
             scopes.bringBack();
             LockSupport.parkNanos(BETWEEN_CHECKS_NANOS);
         }
     }
 
-    private synchronized boolean goesOn() {
+    private synchronized boolean keepWatching() {
         watching = children > 0 || isRescanPending || Boottime.nanos() < endNanos;
         isRescanPending = false;
         return watching;

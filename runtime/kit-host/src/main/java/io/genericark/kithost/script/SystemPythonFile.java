@@ -132,7 +132,7 @@ record SystemPythonFile(Path interpreter, Path path, Path root, Children childre
     private static void talk(
             InputStream fromChild, OutputStream toChild, Map<String, String> request, Border border, Said said)
             throws IOException {
-        say(toChild, JSON.writeValueAsString(request));
+        send(toChild, JSON.writeValueAsString(request));
         BoundedLines lines = new BoundedLines(fromChild, MAX_LINE_BYTES);
         for (String line = lines.next(); line != null; line = lines.next()) {
             JsonNode message = message(line);
@@ -147,7 +147,7 @@ record SystemPythonFile(Path interpreter, Path path, Path root, Children childre
             String name = message.path("name").asString();
             String arguments = message.path("arguments").asString();
             try {
-                say(toChild, border.call(name, arguments));
+                send(toChild, border.call(name, arguments));
             } catch (IllegalStateException e) {
                 LOG.debug("{} was stopped", name); // the child is being stopped, and still reports its line
             } catch (IOException e) {
@@ -164,7 +164,7 @@ record SystemPythonFile(Path interpreter, Path path, Path root, Children childre
         }
     }
 
-    private static void say(OutputStream toChild, String line) throws IOException {
+    private static void send(OutputStream toChild, String line) throws IOException {
         toChild.write((line + "\n").getBytes(StandardCharsets.UTF_8));
         toChild.flush();
     }

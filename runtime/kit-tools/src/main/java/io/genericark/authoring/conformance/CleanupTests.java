@@ -58,7 +58,7 @@ final class CleanupTests {
         FromHost.Finished seen = fixture.checkUntilAnswered();
         if (seen.outcome() != Outcome.HEALTHY) {
             throw new Broken(
-                    "the kit-host was killed, and quickCheck in the new one returned " + KitFixture.said(seen),
+                    "the kit-host was killed, and quickCheck in the new one returned " + KitFixture.describe(seen),
                     fixture.processes().containsAll(before)
                             ? "keep no state in the kit's memory; check the service itself"
                             : OWN_SESSION);

@@ -28,7 +28,7 @@ final class Failure {
         FromHost.Finished seen = fixture.checkUntil(outcome -> outcome == Outcome.FAILED);
         if (seen.outcome() != Outcome.FAILED) {
             throw new Broken(
-                    how + ", but quickCheck returned " + KitFixture.said(seen),
+                    how + ", but quickCheck returned " + KitFixture.describe(seen),
                     "make quickCheck return 'failed' when the service is gone");
         }
         if (!fixture.can(Ability.RECOVER)) {
@@ -74,7 +74,7 @@ final class Failure {
         if (fixture.can(Ability.DEEP_CHECK)) {
             FromHost.Finished deep = fixture.act(KitAction.DEEP_CHECK);
             if (deep.outcome() == Outcome.FAILED) {
-                return "deepCheck returned " + KitFixture.said(deep);
+                return "deepCheck returned " + KitFixture.describe(deep);
             }
             if (deep.outcome() == Outcome.HEALTHY) {
                 throw new Broken(
@@ -84,7 +84,7 @@ final class Failure {
         }
         FromHost.Finished quick = fixture.quickCheck();
         if (quick.outcome() == Outcome.FAILED || quick.outcome() == Outcome.UNANSWERED) {
-            return "quickCheck returned " + KitFixture.said(quick);
+            return "quickCheck returned " + KitFixture.describe(quick);
         }
         if (quick.outcome() == Outcome.HEALTHY && !fixture.can(Ability.DEEP_CHECK)) {
             throw new NotTried(
@@ -92,7 +92,8 @@ final class Failure {
                             + " service a request would detect it");
         }
         throw new Broken(
-                "the service was frozen, but quickCheck returned " + KitFixture.said(quick) + ", which moves nothing",
+                "the service was frozen, but quickCheck returned " + KitFixture.describe(quick)
+                        + ", which moves nothing",
                 "when the service does not answer, return 'unanswered' from quickCheck, or 'failed' from deepCheck");
     }
 
@@ -109,10 +110,10 @@ final class Failure {
         FromHost.Finished seen = fixture.quickCheck();
         if (seen.outcome() != Outcome.HEALTHY && seen.outcome() != Outcome.DRIFTED) {
             throw new Broken(
-                    "the service works, but quickCheck returned " + KitFixture.said(seen),
+                    "the service works, but quickCheck returned " + KitFixture.describe(seen),
                     "make quickCheck ask the service itself, and return a warning for what only the next restore needs");
         }
-        return "quickCheck returned " + KitFixture.said(seen);
+        return "quickCheck returned " + KitFixture.describe(seen);
     }
 
     static String timeout(KitFixture fixture) throws Exception {
@@ -122,7 +123,7 @@ final class Failure {
         if (fixture.host().isDead() || took.compareTo(TO_END) > 0) {
             throw new Broken(
                     "restore with a timeout of " + SHORT.toMillis() + " ms took " + took.toMillis() + " ms: "
-                            + KitFixture.said(cut),
+                            + KitFixture.describe(cut),
                     "return soon after the thread is interrupted");
         }
         if (cut.outcome() == Outcome.OK) {

@@ -191,7 +191,7 @@ public final class KitFixture implements AutoCloseable {
         FromHost.Finished finished = act(action);
         if (finished.outcome() != Outcome.OK) {
             throw new Broken(
-                    action.word() + " returned " + said(finished),
+                    action.word() + " returned " + describe(finished),
                     "fix " + action.word() + "; its output is in the reason above");
         }
         if (!finished.leftovers().isEmpty()) {
@@ -209,7 +209,7 @@ public final class KitFixture implements AutoCloseable {
         }
         FromHost.Finished finished = act(KitAction.RESTORE);
         if (finished.outcome() != Outcome.OK) {
-            restoreProblem = said(finished);
+            restoreProblem = describe(finished);
             throw new Broken(
                     "restore returned " + restoreProblem,
                     "fix restore, or pass the parameters that it needs with --param NAME=VALUE");
@@ -243,7 +243,7 @@ public final class KitFixture implements AutoCloseable {
             FromHost.Finished seen = checkUntilAnswered();
             if (seen.outcome() != Outcome.HEALTHY) {
                 throw new Broken(
-                        when + " quickCheck returned " + said(seen),
+                        when + " quickCheck returned " + describe(seen),
                         "make restore and recover wait until the service answers");
             }
         }
@@ -258,7 +258,7 @@ public final class KitFixture implements AutoCloseable {
         }
     }
 
-    static String said(FromHost.Finished finished) {
+    static String describe(FromHost.Finished finished) {
         return finished.outcome() + (finished.reason().isEmpty() ? "" : " (" + finished.reason() + ")");
     }
 

@@ -21,7 +21,7 @@ final class RefusalChecks {
                     fixture.act(KitAction.RESTORE, bad.parameters(), fixture.timeout(KitAction.RESTORE));
             if (finished.outcome() != Outcome.DENIED && finished.outcome() != Outcome.NOT_STARTED) {
                 throw new Broken(
-                        "restore with " + bad.what() + " returned " + KitFixture.said(finished),
+                        "restore with " + bad.what() + " returned " + KitFixture.describe(finished),
                         "declare the parameter's type and bounds");
             }
             nothingRuns(fixture, "restore with " + bad.what());
@@ -47,7 +47,7 @@ final class RefusalChecks {
         FileTrace files = FileTrace.of(fixture);
         FromHost.Finished finished = fixture.act(KitAction.PLAN);
         if (finished.outcome() != Outcome.OK) {
-            throw new Broken("plan returned " + KitFixture.said(finished), "make plan read-only");
+            throw new Broken("plan returned " + KitFixture.describe(finished), "make plan read-only");
         }
         nothingRuns(fixture, "plan");
         List<String> changed = files.changedNow(fixture);

@@ -58,7 +58,7 @@ final class Service {
         var again = fixture.act(KitAction.RESTORE);
         if (again.outcome() != Outcome.OK) {
             throw new Broken(
-                    "after restore and remove, a second restore returned " + KitFixture.said(again),
+                    "after restore and remove, a second restore returned " + KitFixture.describe(again),
                     "make remove delete whatever blocks the next restore");
         }
         fixture.mustBeHealthy("after the second restore,");

@@ -60,7 +60,7 @@ final class SideBySide {
         FromHost.Finished removed = fixture.act(second, KitAction.REMOVE);
         mustServe(first, "the second resource was removed", KEEP_APART);
         if (removed.outcome() != Outcome.OK) {
-            throw new Broken("remove of the second resource returned " + KitFixture.said(removed), KEEP_APART);
+            throw new Broken("remove of the second resource returned " + KitFixture.describe(removed), KEEP_APART);
         }
     }
 
@@ -70,7 +70,7 @@ final class SideBySide {
         FromHost.Finished removed = fixture.act(fixture.first(), KitAction.REMOVE);
         mustServe(served, "the first resource was removed", OWN_SERVER);
         if (removed.outcome() != Outcome.OK) {
-            throw new Broken("remove of the first resource returned " + KitFixture.said(removed), KEEP_APART);
+            throw new Broken("remove of the first resource returned " + KitFixture.describe(removed), KEEP_APART);
         }
     }
 
@@ -79,7 +79,7 @@ final class SideBySide {
         if (seen.outcome() == wanted) {
             return;
         }
-        String what = action + " of a second resource returned " + KitFixture.said(seen);
+        String what = action + " of a second resource returned " + KitFixture.describe(seen);
         if (parameters.difference() == Difference.GIVEN) {
             throw new Broken(what, KEEP_APART);
         }
@@ -108,6 +108,6 @@ final class SideBySide {
         FromHost.Finished seen = fixture.act(served.resource(), KitAction.QUICK_CHECK);
         return seen.outcome() == Outcome.HEALTHY
                 ? ""
-                : "quickCheck of the " + served.which() + " one returned " + KitFixture.said(seen);
+                : "quickCheck of the " + served.which() + " one returned " + KitFixture.describe(seen);
     }
 }

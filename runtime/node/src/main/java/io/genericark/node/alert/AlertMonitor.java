@@ -76,7 +76,7 @@ public final class AlertMonitor {
     private Stage stage = Stage.NEW;
     private long joinedMillis;
     private volatile List<Diagnostic> problems = List.of();
-    private volatile Message toldReboot = Message.EMPTY;
+    private volatile Message deliveredRebootReason = Message.EMPTY;
 
     /** The identity of this node, and the files and directories that its alerts use. */
     public record Self(String cluster, NodeId node, Path alertsFile, Path secretsDir, Path directory) {}
@@ -159,15 +159,15 @@ public final class AlertMonitor {
     }
 
     /** Whether the alert about a reboot for this reason has reached every destination that wants it. Thread-safe. */
-    public boolean hasTold(Message rebootReason) {
-        return toldReboot.equals(rebootReason);
+    public boolean isRebootAlertDelivered(Message rebootReason) {
+        return deliveredRebootReason.equals(rebootReason);
     }
 
     public void tick(Moment moment) throws IOException {
         settings.poll(moment.now());
         if (!isWanted()) {
-            news.tell("");
-            toldReboot = moment.reboot();
+            news.publish("");
+            deliveredRebootReason = moment.reboot();
             problems = settings.problems();
             return;
         }
@@ -206,7 +206,7 @@ public final class AlertMonitor {
         Predicate<NoticeId> delivered = notice -> ofNode.isDone(notice, settings.destinations());
         quorum.forget(delivered);
         reboot.forget(delivered);
-        toldReboot = reboot.isTold(delivered) ? moment.reboot() : Message.EMPTY;
+        deliveredRebootReason = reboot.isDelivered(delivered) ? moment.reboot() : Message.EMPTY;
     }
 
     /** Whether this node has lost quorum, as an observation. A node that is starting or stopping has no quorum, but no obstacle either. */
@@ -293,7 +293,7 @@ public final class AlertMonitor {
         if (sends && moment.now() - joinedMillis >= PEERS_KNOWN_MILLIS) {
             incidents.confirm();
         }
-        incidents.tell(settings.destinations(), moment.now());
+        incidents.recordRecipients(settings.destinations(), moment.now());
         var notices = incidents.notices(moment.now());
         incidentFile.write(incidents.saved()); // first: what is sent must be known after a crash
         if (sends) {
@@ -308,7 +308,7 @@ public final class AlertMonitor {
             ofCluster.leaveToOthers(sender);
         }
         incidents.forget(notice -> ofCluster.isDone(notice, settings.destinations()));
-        news.tell(new SharedProgress(
+        news.publish(new SharedProgress(
                         SharedProgress.checksum(settings.destinations()),
                         ofCluster.delivered(),
                         sharedIncidents(moment))

@@ -55,7 +55,7 @@ record Audience(List<AlertKind> kinds, Severity severity, Map<String, AlertKind>
     }
 
     /** A copy that also counts as notified each of these destinations that wants the incident's beginning. */
-    Audience telling(List<Destination> destinations) {
+    Audience withRecipients(List<Destination> destinations) {
         var all = new TreeMap<>(told);
         destinations.forEach(each -> kindFor(each).ifPresent(kind -> all.put(each.name(), kind)));
         return new Audience(kinds, severity, all, excluded);

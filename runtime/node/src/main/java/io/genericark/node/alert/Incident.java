@@ -84,11 +84,11 @@ record Incident(
     }
 
     /** If the beginning is due, a copy that counts as reported and remembers which destinations may get it. */
-    Incident telling(List<Destination> destinations, long now) {
+    Incident withRecipients(List<Destination> destinations, long now) {
         if (end != null || beginning.dueMillis() > now) {
             return this;
         }
-        var told = beginning.with(beginning.audience().telling(destinations));
+        var told = beginning.with(beginning.audience().withRecipients(destinations));
         return new Incident(subject, certainty, followedSince, delayMillis, true, told, null);
     }
 

@@ -125,8 +125,8 @@ final class Incidents {
     }
 
     /** Notes what is reported from now on, and to whom. Every node does so, because any of them may have to send the end. */
-    void tell(List<Destination> destinations, long now) {
-        table.replaceAll(incident -> incident.telling(destinations, now));
+    void recordRecipients(List<Destination> destinations, long now) {
+        table.replaceAll(incident -> incident.withRecipients(destinations, now));
     }
 
     /** Confirms all guessed incidents. Called when this node is the sender, and its peers have had time to correct it. */

@@ -80,7 +80,7 @@ final class NodeWatch {
             ends.add(end(begun, outcome, wallMillis));
             begun = null;
         } else {
-            begun = begun.with(begun.audience().telling(destinations));
+            begun = begun.with(begun.audience().withRecipients(destinations));
         }
     }
 
@@ -129,7 +129,7 @@ final class NodeWatch {
     }
 
     /** Whether the incident has begun, and its beginning has been delivered to all destinations. */
-    boolean isTold(Predicate<NoticeId> delivered) {
+    boolean isDelivered(Predicate<NoticeId> delivered) {
         return begun != null && delivered.test(begun.id());
     }
 

@@ -43,7 +43,7 @@ final class ServiceAlerts {
     static boolean isOutage(Operation operation, ClusterState state) {
         var unasked =
                 operation.kind() == OperationKind.RESTORE && operation.by().isEmpty();
-        return isFailure(operation.kind()) || (isNowhere(operation) && (unasked || isHopeless(operation, state)));
+        return isFailure(operation.kind()) || (isNowhere(operation) && (unasked || needsOperator(operation, state)));
     }
 
     /** What to tell while the operation goes on. */
@@ -91,7 +91,7 @@ final class ServiceAlerts {
     }
 
     /** Whether only an operator can end the outage, or soon will have to, so that nothing is gained by delaying the alert. */
-    static boolean isHopeless(Operation operation, ClusterState state) {
+    static boolean needsOperator(Operation operation, ClusterState state) {
         return blocked(operation, state).isPresent()
                 || (isNowhere(operation)
                         && (!placement(operation, state).failedOn().isEmpty() || isQuestion(operation, state)));

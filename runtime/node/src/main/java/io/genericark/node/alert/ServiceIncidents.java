@@ -36,8 +36,9 @@ final class ServiceIncidents {
 
     void follow(List<Operation> going, List<Operation> ended) {
         var goingByTag = byTag(going.stream());
-        var doneByTag = byTag(
-                ended.stream().filter(each -> isNews(each) && !isCount(each) && each.kind() != OperationKind.CHANGE));
+        var doneByTag = byTag(ended.stream()
+                .filter(each ->
+                        isReportable(each) && !isRepetitionSummary(each) && each.kind() != OperationKind.CHANGE));
         for (var before : table.open(Topic.SERVICE)) {
             var incident = before.lastedUntil(point);
             var operations = of(incident, goingByTag).toList();
@@ -45,7 +46,7 @@ final class ServiceIncidents {
                 end(incident, of(incident, doneByTag).findFirst());
             } else {
                 operations.forEach(operation -> covered.add(operation.id()));
-                goOn(incident, operations.getFirst());
+                update(incident, operations.getFirst());
             }
         }
         going.stream()
@@ -53,10 +54,10 @@ final class ServiceIncidents {
                         !covered.contains(operation.id()) && ServiceAlerts.isOutage(operation, point.state()))
                 .forEach(operation -> begin(
                                 operation, point.certainty(operation.id().index()))
-                        .ifPresent(each -> goOn(each, operation)));
+                        .ifPresent(each -> update(each, operation)));
         ended.stream()
-                .filter(operation -> isNews(operation) && !covered.contains(operation.id()))
-                .forEach(this::tell);
+                .filter(operation -> isReportable(operation) && !covered.contains(operation.id()))
+                .forEach(this::reportCompleted);
     }
 
     private static Map<String, Operation> byTag(Stream<Operation> operations) {
@@ -88,10 +89,10 @@ final class ServiceIncidents {
                 .with(Audience.of(ServiceAlerts.kinds(operation, point.state()), Severity.ERROR));
     }
 
-    private void goOn(Incident incident, Operation operation) {
+    private void update(Incident incident, Operation operation) {
         if (!incident.reported() && operation.kind() == OperationKind.REMOVE) {
             table.remove(incident);
-        } else if (ServiceAlerts.isHopeless(operation, point.state())) {
+        } else if (ServiceAlerts.needsOperator(operation, point.state())) {
             table.put(incident.escalated(present(operation, incident.id())));
         } else if (ServiceAlerts.isFailure(operation.kind()) || operation.result() == OperationResult.NOWHERE) {
             table.put(incident.updated(present(operation, incident.id())));
@@ -129,12 +130,12 @@ final class ServiceIncidents {
     }
 
     /** Sends a single alert for an operation that was over before an incident had to be reported. */
-    private void tell(Operation operation) {
+    private void reportCompleted(Operation operation) {
         var isFailure = ServiceAlerts.isFailure(operation.kind());
         var alert = ServiceAlerts.ended(operation, point.state(), isFailure ? Severity.WARNING : Severity.INFO);
         var isDown = isFailure && !Services.runs(point.state(), operation.subject());
         var id = point.notice("end " + operation.id());
-        if (isCount(operation)) {
+        if (isRepetitionSummary(operation)) {
             var count = alert.partOf(operation.id() + "-repeated", 0);
             table.add(Notice.single(id, isDown ? count.with(Alert.Outcome.CLOSED) : count));
         } else if (!isDown) {
@@ -143,7 +144,7 @@ final class ServiceIncidents {
     }
 
     /** Whether an operation is a summary of repetitions. The history lists those an hour later, under the id of the first one. */
-    private boolean isCount(Operation operation) {
+    private boolean isRepetitionSummary(Operation operation) {
         return operation.endMillis() != point.atMillis();
     }
 
@@ -151,7 +152,7 @@ final class ServiceIncidents {
      * Whether an ended operation gets an alert. A lost node and a failed drill are reported as problems instead, and a
      * suspicion without consequences is nothing that people can act on.
      */
-    private static boolean isNews(Operation operation) {
+    private static boolean isReportable(Operation operation) {
         var kind = operation.kind();
         return operation.result() == OperationResult.DONE
                 && kind != OperationKind.NODE_LOST

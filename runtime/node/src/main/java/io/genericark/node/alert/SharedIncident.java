@@ -140,7 +140,7 @@ sealed interface SharedIncident {
      */
     private static String text(Audience audience, List<Destination> destinations) {
         var byFilter = Audience.of(audience.kinds(), audience.severity())
-                .telling(destinations)
+                .withRecipients(destinations)
                 .told();
         var others = audience.told().entrySet().stream()
                 .filter(told -> !byFilter.entrySet().contains(told))

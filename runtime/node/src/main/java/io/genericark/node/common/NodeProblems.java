@@ -63,7 +63,7 @@ public final class NodeProblems {
                 .toList();
     }
 
-    public void tellWhatIsNew() {
+    public void reportChanges() {
         var cluster = state.get();
         var node = cluster.nodes().get(self);
         // older nodes would take a note for a problem

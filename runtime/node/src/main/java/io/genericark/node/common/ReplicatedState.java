@@ -96,9 +96,9 @@ public final class ReplicatedState implements ReplicatedMachine {
         var applied = apply(before, index, submission);
         publish(applied.state());
         if (!applied.events().isEmpty()) {
-            tell(eventListeners, applied.events());
+            notifyListeners(eventListeners, applied.events());
         }
-        tell(commandListeners, new AppliedCommand(before, submission, applied));
+        notifyListeners(commandListeners, new AppliedCommand(before, submission, applied));
         return Codec.encodeOutcome(applied);
     }
 
@@ -121,7 +121,7 @@ public final class ReplicatedState implements ReplicatedMachine {
     }
 
     /** What one listener cannot do with the news must not keep this node, and perhaps all others, from applying the log. */
-    private static <T> void tell(List<Consumer<T>> listeners, T news) {
+    private static <T> void notifyListeners(List<Consumer<T>> listeners, T news) {
         for (var listener : listeners) {
             try {
                 listener.accept(news);
@@ -157,6 +157,6 @@ public final class ReplicatedState implements ReplicatedMachine {
         synchronized (newer) {
             newer.notifyAll();
         }
-        tell(stateListeners, next);
+        notifyListeners(stateListeners, next);
     }
 }

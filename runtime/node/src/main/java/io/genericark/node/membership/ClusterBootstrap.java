@@ -226,14 +226,14 @@ public final class ClusterBootstrap implements AutoCloseable {
     /** A peer's hello has arrived. */
     public void hear(Hello hello) {
         timer.execute(() -> guarded(() -> {
-            var isNews = hellos.hear(hello, surroundings.bootNanos().getAsLong());
+            var hasChanged = hellos.hear(hello, surroundings.bootNanos().getAsLong());
             checkRecovery(hello);
             checkOwnCopy(hello);
             if (hello.standing() == Standing.WITH_LEADER
                     || heard().size() == members().size() - 1) {
                 peersKnown.countDown();
             }
-            if (isNews) {
+            if (hasChanged) {
                 pass();
             }
         }));

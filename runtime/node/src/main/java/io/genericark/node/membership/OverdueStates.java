@@ -48,7 +48,7 @@ final class OverdueStates {
 
     private Optional<Diagnostic> reported(PassingStates.State state, PassingStates states) {
         var overdue = state.overdue();
-        var forCluster = Optional.of(overdue).filter(_ -> states.speaksForCluster());
+        var forCluster = Optional.of(overdue).filter(_ -> states.isClusterReporter());
         return switch (state.scope()) {
             case NODE -> Optional.of(overdue);
             case CLUSTER -> forCluster;

@@ -64,7 +64,7 @@ record PassingStates(NodeView view, Optional<String> firstStore, boolean isForma
     }
 
     /** Whether this is the one node that reports what concerns the whole cluster: the first joined one. */
-    boolean speaksForCluster() {
+    boolean isClusterReporter() {
         return joined().findFirst().equals(Optional.of(view.self()));
     }
 

@@ -31,7 +31,7 @@ public record MonitoringWiring(
         ClusterBootstrap bootstrap) {
 
     public void open() {
-        node.every(NodeProblems.INTERVAL, "problems", node.problems()::tellWhatIsNew);
+        node.every(NodeProblems.INTERVAL, "problems", node.problems()::reportChanges);
         if (node.settings().members().get(node.self()) != NodeRole.WITNESS) { // which has no guard
             ControlGroupObstacle.ofProcess()
                     .ifPresent(obstacle -> node.problems()
@@ -70,7 +70,7 @@ public record MonitoringWiring(
         node.every(RebootEscalation.INTERVAL, "reboots", () -> {
             var now = view.get();
             if (now.isCurrent() && now.lease().runs(node.clocks().bootNanos())) {
-                reboots.tick(now.cluster(), alerts::hasTold);
+                reboots.tick(now.cluster(), alerts::isRebootAlertDelivered);
             }
         });
     }

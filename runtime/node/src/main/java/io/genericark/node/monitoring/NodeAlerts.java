@@ -81,9 +81,9 @@ final class NodeAlerts implements AutoCloseable {
                 replicatedState.state(), standing(), obstacle(), reboot.get(), clocks.wallMillis(), now())));
     }
 
-    /** See {@link AlertMonitor#hasTold}. */
-    boolean hasTold(Message rebootReason) {
-        return monitor.hasTold(rebootReason);
+    /** See {@link AlertMonitor#isRebootAlertDelivered}. */
+    boolean isRebootAlertDelivered(Message rebootReason) {
+        return monitor.isRebootAlertDelivered(rebootReason);
     }
 
     private long now() {

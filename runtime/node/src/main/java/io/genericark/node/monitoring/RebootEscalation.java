@@ -89,9 +89,9 @@ final class RebootEscalation {
 
     /**
      * @param state what a majority has committed by now
-     * @param isTold whether the alert with this reason has arrived
+     * @param isDelivered whether the alert with this reason has arrived
      */
-    void tick(ClusterState state, Predicate<Message> isTold) throws InterruptedException {
+    void tick(ClusterState state, Predicate<Message> isDelivered) throws InterruptedException {
         try {
             var spent = forgetOldReboots(state);
             var due = Reboots.due(state, self);
@@ -99,7 +99,7 @@ final class RebootEscalation {
             due.keySet().stream().filter(spent::contains).forEach(failedAgain::add);
             failedAgain.retainAll(failing);
             due.keySet().removeAll(spent);
-            stage = next(due, failing, spent, isTold);
+            stage = next(due, failing, spent, isDelivered);
             problems = findProblems();
         } catch (IOException e) {
             problems = List.of(Diagnostic.error(
@@ -109,7 +109,8 @@ final class RebootEscalation {
         }
     }
 
-    private Stage next(SortedMap<Tag, Message> due, Set<Tag> failing, SortedSet<Tag> spent, Predicate<Message> isTold)
+    private Stage next(
+            SortedMap<Tag, Message> due, Set<Tag> failing, SortedSet<Tag> spent, Predicate<Message> isDelivered)
             throws IOException, InterruptedException {
         var now = bootNanos.getAsLong();
         return switch (stage) {
@@ -119,8 +120,8 @@ final class RebootEscalation {
             }
             case Stage.Announced announced when !failing.contains(announced.tag()) -> new Stage.Idle();
             case Stage.Announced announced -> {
-                var mayGo = isTold.test(announced.why()) || now - announced.atNanos() >= ALERT_WAIT.toNanos();
-                yield mayGo && due.containsKey(announced.tag()) ? reboot(announced, spent, failing) : announced;
+                var mayReboot = isDelivered.test(announced.why()) || now - announced.atNanos() >= ALERT_WAIT.toNanos();
+                yield mayReboot && due.containsKey(announced.tag()) ? reboot(announced, spent, failing) : announced;
             }
             case Stage.Requested requested -> requested;
             case Stage.Failed failed -> failing.contains(failed.tag()) ? failed : new Stage.Idle();

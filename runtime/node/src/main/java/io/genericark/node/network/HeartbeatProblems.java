@@ -44,7 +44,7 @@ final class HeartbeatProblems {
 
     synchronized List<Diagnostic> find(NodeView view, Collection<PathStatistics> paths, long now) {
         var found = new ArrayList<Diagnostic>();
-        if (waitsInVain(view, now)) {
+        if (isJoinOverdue(view, now)) {
             found.add(Diagnostic.error(
                     Message.of(MessageId.HEARTBEATS_UNANSWERED),
                     Message.of("it cannot join the cluster, because it gets no answer from {}", silent(view, now)),
@@ -109,7 +109,7 @@ final class HeartbeatProblems {
     }
 
     /** Whether this node still cannot join, although healthy peers would have answered by now. */
-    private static boolean waitsInVain(NodeView view, long now) {
+    private static boolean isJoinOverdue(NodeView view, long now) {
         var timing = view.cluster().timing();
         var hasAskedFor = view.lease().lastRound() * timing.heartbeatNanos();
         var answering = view.cluster().nodes().keySet().stream()

@@ -181,7 +181,7 @@ public final class Replicas implements AutoCloseable {
         var others = problems().stream().filter(each -> !each.isAbout(warning));
         node.problems()
                 .report("replicas", Stream.concat(others, Stream.of(warning)).toList());
-        node.problems().tellWhatIsNew();
+        node.problems().reportChanges();
     }
 
     private static Diagnostic problem(Tag tag, Duty duty, String text) {

@@ -115,10 +115,10 @@ class AlertMonitorTest {
         nodes.hanging.add("mail");
         nodes.reboots.put(C, "web cannot be restarted");
         nodes.ticks(3);
-        assertThat(nodes.hasTold(C, "web cannot be restarted")).isFalse();
+        assertThat(nodes.isRebootAlertDelivered(C, "web cannot be restarted")).isFalse();
         nodes.hanging.clear();
         nodes.ticks(2);
-        assertThat(nodes.hasTold(C, "web cannot be restarted")).isTrue();
+        assertThat(nodes.isRebootAlertDelivered(C, "web cannot be restarted")).isTrue();
         assertThat(nodes.received).hasSize(2).contains("mail from c: ERROR: c reboots: web cannot be restarted");
 
         nodes.reboots.clear();
@@ -136,7 +136,7 @@ class AlertMonitorTest {
         nodes.ticks(2);
 
         assertThat(nodes.received).hasSize(4).contains("mail from c: OK: c does not reboot after all");
-        assertThat(nodes.hasTold(C, "web cannot be restarted")).isFalse();
+        assertThat(nodes.isRebootAlertDelivered(C, "web cannot be restarted")).isFalse();
     }
 
     @Test

@@ -157,7 +157,7 @@ final class AlertingNodes {
         }
 
         @Override
-        public void tell(String text) {
+        public void publish(String text) {
             told.put(id, text);
         }
 
@@ -217,8 +217,8 @@ final class AlertingNodes {
                 .toList();
     }
 
-    boolean hasTold(NodeId id, String rebootReason) {
-        return Objects.requireNonNull(running.get(id)).monitor.hasTold(Message.of(rebootReason));
+    boolean isRebootAlertDelivered(NodeId id, String rebootReason) {
+        return Objects.requireNonNull(running.get(id)).monitor.isRebootAlertDelivered(Message.of(rebootReason));
     }
 
     void configure(String text) throws IOException {

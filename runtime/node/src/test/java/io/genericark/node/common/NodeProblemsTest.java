@@ -52,20 +52,20 @@ class NodeProblemsTest {
     void theClusterKnowsWhatIsWrongNowAndTellsItOnce() {
         problems.report("disk", List.of(FULL));
         problems.report("clock", List.of());
-        problems.tellWhatIsNew();
+        problems.reportChanges();
         assertThat(known()).containsExactly(FULL);
         assertThat(lastEvent()).isEqualTo("on a, the disk is nearly full: 1 % is left. Next: df -h");
         var index = state.index();
-        problems.tellWhatIsNew();
+        problems.reportChanges();
         assertThat(state.index()).isEqualTo(index);
     }
 
     @Test
     void whatIsSolvedIsTakenBack() {
         problems.report("disk", List.of(FULL));
-        problems.tellWhatIsNew();
+        problems.reportChanges();
         problems.report("disk", List.of());
-        problems.tellWhatIsNew();
+        problems.reportChanges();
         assertThat(known()).isEmpty();
         assertThat(lastEvent()).isEqualTo("solved on a: the disk is nearly full");
     }
@@ -74,11 +74,11 @@ class NodeProblemsTest {
     void aNoteIsNotToldWhileOlderNodesMayReadTheLogAndIsNoEvent() {
         var note = Diagnostic.note(Message.of("the guard is weaker"), Message.EMPTY, Message.EMPTY);
         problems.report("guard", List.of(note));
-        problems.tellWhatIsNew();
+        problems.reportChanges();
         assertThat(known()).isEmpty();
         apply(new Command.FinishUpgrade(Feature.NODE_NOTES.level(), new TreeSet<>()));
         var last = lastEvent();
-        problems.tellWhatIsNew();
+        problems.reportChanges();
         assertThat(known()).containsExactly(note);
         assertThat(lastEvent()).isEqualTo(last);
     }

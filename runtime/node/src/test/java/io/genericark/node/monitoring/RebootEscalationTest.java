@@ -44,7 +44,7 @@ class RebootEscalationTest {
     private ClusterState state = ClusterState.EMPTY;
     private long incarnation = 1;
     private long nanos;
-    private boolean isTold = true;
+    private boolean isDelivered = true;
     private final FakeMachine machine = new FakeMachine();
     private RebootEscalation escalation = new RebootEscalation(A, machine, () -> nanos);
 
@@ -108,7 +108,7 @@ class RebootEscalationTest {
 
     @Test
     void itWaitsForTheAlertButNotForEver() throws Exception {
-        isTold = false;
+        isDelivered = false;
         failThreeTimes();
         ticks(5);
         assertThat(machine.reboots).isZero();
@@ -278,7 +278,7 @@ class RebootEscalationTest {
 
     private void ticks(int count) throws InterruptedException {
         for (var i = 0; i < count; i++) {
-            escalation.tick(state, _ -> isTold);
+            escalation.tick(state, _ -> isDelivered);
         }
     }
 

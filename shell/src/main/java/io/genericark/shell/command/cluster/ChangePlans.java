@@ -84,7 +84,7 @@ record ChangePlans(Ark ark, String file, String again, boolean hasDelete) {
     }
 
     private String unchanged() {
-        return ark.say("nothing to do: the cluster is as {} defines it", file) + "\n";
+        return ark.translate("nothing to do: the cluster is as {} defines it", file) + "\n";
     }
 
     private static List<String> subjects(ChangePlan plan) {
@@ -118,13 +118,13 @@ record ChangePlans(Ark ark, String file, String again, boolean hasDelete) {
         } catch (CommandFailure e) {
             throw new CommandFailure(e.exit(), Message.of("{}\n{}", e.message(), progress(made, plan)));
         } catch (InterruptedException e) {
-            ark.tell(progress(made, plan));
+            ark.printErr(progress(made, plan));
             throw e;
         }
         var exit = wait.waits() ? await(started, wait) : Exit.OK;
         if (!plan.outdated().isEmpty()) {
             var first = plan.outdated().first();
-            ark.tell(
+            ark.printErr(
                     "note: {} will run with earlier parameters until the next restore. Next: ark resource set {} --now",
                     Names.of(plan.outdated()),
                     first);
@@ -132,7 +132,7 @@ record ChangePlans(Ark ark, String file, String again, boolean hasDelete) {
         ark.print(
                 () -> plan.changes().isEmpty()
                         ? unchanged()
-                        : ark.say("the cluster is now as {} defines it", file) + "\n",
+                        : ark.translate("the cluster is now as {} defines it", file) + "\n",
                 () -> Json.document("ark.cluster-apply/1", snapshot, "plan", document(plan)),
                 () -> subjects(plan));
         return exit.code();
@@ -200,7 +200,7 @@ record ChangePlans(Ark ark, String file, String again, boolean hasDelete) {
                     return Progress.toService(snapshot, tag, null);
                 });
             } catch (CommandFailure e) {
-                ark.tell("ark: {}", e.message());
+                ark.printErr("ark: {}", e.message());
                 exit = e.exit();
             }
         }

@@ -71,7 +71,7 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
         }
         var text = plans.text(changes).stripTrailing();
         if (!text.isEmpty()) {
-            tell(text);
+            printErr(text);
         }
         plans.warn(snapshot, changes);
         if (changes.interrupts() && !yes) {
@@ -86,13 +86,13 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
                 .forEach((tag, resource) -> kits.answered(resource.kit())
                         .ifPresent(kit -> new ParameterWarnings(kit, tag)
                                 .ofAll(NodeParameters.of(resource))
-                                .forEach(this::tell)));
+                                .forEach(this::printErr)));
         var fencing = wanted.fencing();
         if (fencing != null) {
             kits.answered(fencing.kit())
                     .ifPresent(kit -> new ParameterWarnings(kit, "fencing")
                             .ofAll(NodeParameters.of(fencing))
-                            .forEach(this::tell));
+                            .forEach(this::printErr));
         }
     }
 

@@ -65,8 +65,8 @@ final class ClusterBackupCommand extends Subcommand implements Callable<Integer>
                 () -> ark().console().language().text(summary(written)) + "\n",
                 () -> Json.document("ark.cluster-backup/1", snapshot, "written", written),
                 () -> List.of(file.toString()));
-        written.missing().forEach(each -> tell("note: not in the backup: {}", Message.unstructured(each)));
-        DefinitionSecrets.of(definition).sentences().forEach(each -> tell("note: {}", Message.unstructured(each)));
+        written.missing().forEach(each -> printErr("note: not in the backup: {}", Message.unstructured(each)));
+        DefinitionSecrets.of(definition).sentences().forEach(each -> printErr("note: {}", Message.unstructured(each)));
         return exit.code();
     }
 
@@ -172,7 +172,7 @@ final class ClusterBackupCommand extends Subcommand implements Callable<Integer>
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            tell("{} is incomplete and could not be deleted: {}", file, e);
+            printErr("{} is incomplete and could not be deleted: {}", file, e);
         }
     }
 }

@@ -47,7 +47,7 @@ public final class ClusterCommand extends Subcommand {
         }
         var done = ark().node().formCluster();
         print(
-                () -> say(done.text()) + "\n",
+                () -> translate(done.text()) + "\n",
                 () -> Json.document("ark.cluster-form/1", new Formed(done.text())),
                 () -> List.of("cluster"));
         return Exit.OK.code();

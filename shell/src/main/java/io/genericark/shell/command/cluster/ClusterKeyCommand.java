@@ -38,7 +38,7 @@ final class ClusterKeyCommand extends Subcommand implements Callable<Integer> {
                 () -> file + "\n",
                 () -> Json.document("ark.cluster-key/1", new Made(file.toString())),
                 () -> List.of(file.toString()));
-        tell(
+        printErr(
                 "Next: copy it to every other node of a new cluster, for example: scp -p {} NODE:{}. To replace the key of a running cluster: docs/operate/security.md",
                 file,
                 file.toAbsolutePath());

@@ -48,7 +48,7 @@ final class ClusterMaintenanceCommand extends Subcommand implements Callable<Int
             return submitter().unchanged(already.isEmpty() ? "there are no resources" : done);
         }
         if (onOff == OnOff.ON && !already.isEmpty()) {
-            tell("note: in maintenance already: {}. ark cluster maintenance off ends that, too", Names.of(already));
+            printErr("note: in maintenance already: {}. ark cluster maintenance off ends that, too", Names.of(already));
         }
         var wait = WaitOptions.atMost(Duration.ofMillis(CommandSubmitter.SUBMIT_MILLIS));
         return submitter().all(commands, Message.of("repeat the command"), wait, _ -> new Progress.Done(done));

@@ -38,10 +38,11 @@ final class ClusterRecoverCommand extends Subcommand implements Callable<Integer
             print(view, shown);
             return Exit.HAS_CHANGES.code();
         }
-        tell(shown.stripTrailing());
+        printErr(shown.stripTrailing());
         var others = String.join(", ", view.dropped());
         if (!yes) {
-            plans().ask(say("If another node still runs, services run twice. Are these machines off: {}?", others));
+            plans().ask(translate(
+                    "If another node still runs, services run twice. Are these machines off: {}?", others));
         }
         recover(plan);
         var done = Message.of(
@@ -50,7 +51,7 @@ final class ClusterRecoverCommand extends Subcommand implements Callable<Integer
                 view.store().isEmpty()
                         ? ""
                         : Message.of("; then remove the old object of the store, and run ark cluster store add"));
-        print(view, say(done) + "\n");
+        print(view, translate(done) + "\n");
         return Exit.OK.code();
     }
 

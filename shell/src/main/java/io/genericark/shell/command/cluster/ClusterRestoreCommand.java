@@ -102,14 +102,14 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
         var changes = find(snapshot, wanted.leavingOpen(members(unstarted)));
         var plans = new ChangePlans(ark(), file.toString(), again(), false);
         if (plan) {
-            tell(backup, kits, wanted);
+            printErr(backup, kits, wanted);
             plans.warn(snapshot, changes);
             var code = plans.print(snapshot, changes);
-            tellUnstarted(unstarted, wanted);
+            printUnstarted(unstarted, wanted);
             return kits.isEmpty() ? code : Exit.HAS_CHANGES.code();
         }
-        tell(backup, kits, wanted);
-        tell(plans.text(changes).stripTrailing());
+        printErr(backup, kits, wanted);
+        printErr(plans.text(changes).stripTrailing());
         plans.warn(snapshot, changes);
         if (!yes) {
             plans().ask("Restore this cluster?");
@@ -120,7 +120,7 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
         var rest = find(now, wanted.leavingOpen(members(left)));
         plans.warn(now, rest);
         var code = plans.make(now, rest, wait);
-        tellUnstarted(left, wanted);
+        printUnstarted(left, wanted);
         return code;
     }
 
@@ -136,7 +136,7 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
                 || (present != null && present.settings().equals(settings))) {
             return saved;
         }
-        tell(
+        printErr(
                 "note: fencing with {} is not restored, because its settings name the machines of the backup. Next:"
                         + " ark cluster set fencing {}; or, on the same machines, add --fencing",
                 settings.kit(),
@@ -185,12 +185,12 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
         return hierarchies.stream().flatMap(each -> each.members().stream()).toList();
     }
 
-    private void tellUnstarted(List<Hierarchy> hierarchies, Definition wanted) {
+    private void printUnstarted(List<Hierarchy> hierarchies, Definition wanted) {
         var graph = DependencyGraph.of(wanted.dependencies());
         Predicate<Tag> ran = tag -> wanted.goals().get(tag) == DesiredState.IN_SERVICE;
         members(hierarchies).stream()
                 .filter(tag -> ran.test(tag) && graph.parents(tag).stream().noneMatch(ran))
-                .forEach(root -> tell(
+                .forEach(root -> printErr(
                         "note: {} is not started, because it may have replicated data, and the backup does not know which"
                                 + " copy is current. Next, with the node that ran it last: ark resource start {} --on NODE",
                         root,
@@ -288,10 +288,10 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
         return installations;
     }
 
-    private void tell(Backup backup, List<Installation> kits, Definition wanted) {
-        tell("backup of cluster {}, made {} by ark {}", backup.cluster(), backup.madeAt(), backup.ark());
+    private void printErr(Backup backup, List<Installation> kits, Definition wanted) {
+        printErr("backup of cluster {}, made {} by ark {}", backup.cluster(), backup.madeAt(), backup.ark());
         for (var each : kits) {
-            tell(
+            printErr(
                     "install  kit {}{}{}",
                     (each.kit().name() + " " + each.kit().version()).strip(),
                     each.missing().isEmpty() ? "" : Message.of(" on {}", Names.of(each.missing())),
@@ -301,12 +301,12 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
         }
         backup.others().forEach((kit, version) -> {
             if (kit.indexOf(':') < 0) {
-                tell(
+                printErr(
                         "note: kit {} is not in the backup. If a node lacks it: ark plugin install FILE --all-nodes",
                         (kit + " " + version).strip());
             }
         });
-        DefinitionSecrets.of(wanted).sentences().forEach(each -> tell("note: {}", Message.unstructured(each)));
+        DefinitionSecrets.of(wanted).sentences().forEach(each -> printErr("note: {}", Message.unstructured(each)));
     }
 
     /** Installs the backup's kits. Every node keeps its copy of a kit that was not distributed in the old cluster. */

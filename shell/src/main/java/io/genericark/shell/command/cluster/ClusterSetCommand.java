@@ -120,9 +120,9 @@ final class ClusterSetCommand extends Subcommand {
         if (found.acceptsUndeclared()) {
             new ParameterWarnings(found, "fencing")
                     .ofAll(NodeParameters.of(settings.apply(snapshot())))
-                    .forEach(this::tell);
+                    .forEach(this::printErr);
         }
-        PasswordHints.ofFencing(kit, FencingSyntax.split(given)).forEach(this::tell);
+        PasswordHints.ofFencing(kit, FencingSyntax.split(given)).forEach(this::printErr);
         return submitter.service(seen -> new SetFencing(settings.apply(seen)), wait, FencingView::checked);
     }
 

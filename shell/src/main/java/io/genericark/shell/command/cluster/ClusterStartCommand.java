@@ -58,11 +58,11 @@ final class ClusterStartCommand extends Subcommand implements Callable<Integer> 
                 .filter(node -> node.role() == NodeRole.VOTER
                         && node.presence() != MembershipState.JOINED
                         && !except.contains(node.id()))
-                .forEach(node -> tell("warning: {} does not run, so no service starts there", node.id()));
+                .forEach(node -> printErr("warning: {} does not run, so no service starts there", node.id()));
         var rest = rest(start.held());
         if (!start.held().isEmpty()) {
             // said beforehand, because a command that is killed says nothing
-            tell(
+            printErr(
                     "note: held back until all nodes are online: {}. If this command is interrupted: {}",
                     Names.of(start.held()),
                     rest);

@@ -48,7 +48,7 @@ final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
                 .toList();
         requireProtected(snapshot);
         if (!yes && !stops.isEmpty()) {
-            tell(PlanText.of(stops, page()).stripTrailing());
+            printErr(PlanText.of(stops, page()).stripTrailing());
             plans().ask("Stop all services?");
             commands = ClusterStop.stop(snapshot().state()); // owners may have changed meanwhile
         }
@@ -57,7 +57,7 @@ final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
                 .map(node -> node.id().value())
                 .toList();
         if (!drained.isEmpty() && !commands.isEmpty() && !snapshot.state().has(Feature.EXPLICIT_MODES)) {
-            tell(
+            printErr(
                     "note: drained already: {}. To keep that when you start again: ark cluster start --except {}",
                     Names.of(drained),
                     String.join(",", drained));

@@ -35,7 +35,7 @@ final class ClusterUpgradeCommand extends Subcommand implements Callable<Integer
         skipped.forEach(node -> Lookup.node(snapshot, node));
         var report = snapshot.report();
         if (!report.version().equals(Version.TEXT)) {
-            tell(
+            printErr(
                     "note: {} runs version {}, but this program is {}. Next, if you have replaced its files: restart ark there",
                     report.node(),
                     report.version(),

@@ -101,12 +101,12 @@ final class ConfigCheckCommand extends Subcommand implements Callable<Integer> {
             if (e.exit() == Exit.INTERRUPTED) {
                 throw e;
             }
-            tell("note: not compared with a running node, because none answers");
+            printErr("note: not compared with a running node, because none answers");
             return Set.of();
         }
         var differences = ConfigKeys.parse(config.text()).differences(running);
         if (!running.isKnown() || differences.contains("ark.node.name")) {
-            tell("note: not compared with the running node, which has another name or an earlier version");
+            printErr("note: not compared with the running node, which has another name or an earlier version");
             return Set.of();
         }
         return differences;
@@ -129,7 +129,7 @@ final class ConfigCheckCommand extends Subcommand implements Callable<Integer> {
         }
         var page = page();
         return lines.stream()
-                .map(line -> page.painted(Tone.PLAIN, say(line), 0))
+                .map(line -> page.painted(Tone.PLAIN, translate(line), 0))
                 .collect(Collectors.joining());
     }
 }

@@ -82,7 +82,7 @@ public final class ConfigCommand extends Subcommand {
                 () -> new TimingAdviceText(page(), zone()).text(advice),
                 () -> Json.document("ark.timing-advice/1", snapshot, "advice", advice),
                 List::of);
-        found.missing().forEach((node, why) -> tell("note: no measurements of {}: {}", node, why.message()));
+        found.missing().forEach((node, why) -> printErr("note: no measurements of {}: {}", node, why.message()));
         return (found.missing().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 }

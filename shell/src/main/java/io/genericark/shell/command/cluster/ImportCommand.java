@@ -46,17 +46,18 @@ public final class ImportCommand extends Subcommand implements Callable<Integer>
                 translation::commands);
         var count = translation.remarks().size();
         if (count > 0) {
-            tell(
+            printErr(
                     "note: {} in {} could not be translated exactly; the comments name them",
                     Message.of(count == 1 ? "{} thing" : "{} things", count),
                     file);
         }
         if (translation.steps().stream().anyMatch(step -> step.kind() == Step.Kind.UNSUPPORTED)) {
-            tell("warning: a part of this cluster cannot be migrated. Next: read the steps in the comments at the top");
+            printErr(
+                    "warning: a part of this cluster cannot be migrated. Next: read the steps in the comments at the top");
         }
         if (!translation.held().isEmpty()) {
             var tags = translation.held().stream().flatMap(held -> held.tags().stream());
-            tell(
+            printErr(
                     "warning: the commands do not start {}. Next: follow the steps in the comments at the top",
                     String.join(", ", tags.toList()));
         }

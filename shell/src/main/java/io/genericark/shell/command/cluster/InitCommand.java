@@ -150,7 +150,7 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
                     EXAMPLE);
         }
         try (var questions = TerminalQuestions.open(page().language())) {
-            questions.say("Enter accepts the value in brackets. Ctrl-C stops, and nothing is written.");
+            questions.print("Enter accepts the value in brackets. Ctrl-C stops, and nothing is written.");
             var interview = new Interview(questions, here, Platform.CURRENT.hostName(), place);
             var named = given.cluster().isPresent()
                     ? ClusterSettings.named(given.cluster().get())
@@ -192,7 +192,7 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
             if (problem.severity() == Severity.ERROR) {
                 errors.add(problem.message());
             } else {
-                tell("warning: {}", problem.message());
+                printErr("warning: {}", problem.message());
             }
         }
         if (!errors.isEmpty()) {
@@ -202,7 +202,7 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
         }
         if (plan.origin() != Origin.GIVEN) {
             OtherNodes.silent(plan.others())
-                    .forEach(node -> tell(
+                    .forEach(node -> printErr(
                             "note: {} does not answer at {}: it is off, or a firewall is in the way",
                             node.name(),
                             node.address()));
@@ -228,7 +228,7 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
             return Service.NOT_STARTED;
         }
         var problem = service.start();
-        problem.ifPresent(why -> tell("ark: the service did not start: {}", Message.unstructured(why)));
+        problem.ifPresent(why -> printErr("ark: the service did not start: {}", Message.unstructured(why)));
         return problem.isEmpty() ? Service.STARTED : Service.FAILED;
     }
 

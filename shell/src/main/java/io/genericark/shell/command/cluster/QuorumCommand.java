@@ -26,7 +26,7 @@ final class QuorumCommand extends Subcommand implements Callable<Integer> {
     private String next(QuorumView quorum) {
         return quorum.isReached() || quorum.voters() == 0
                 ? ""
-                : say(quorum.withLastResort(
+                : translate(quorum.withLastResort(
                                 Message.of("Next: start the other nodes, or repair the network or the store")))
                         + "\n";
     }

@@ -28,7 +28,7 @@ final class StaleOption {
             return Exit.OK;
         }
         if (!snapshot.hasQuorum()) {
-            ark.tell(QuorumView.of(snapshot).warning());
+            ark.printErr(QuorumView.of(snapshot).warning());
         }
         var node = snapshot.report().node();
         if (!allowed) {
@@ -37,7 +37,7 @@ final class StaleOption {
                             + " node that has quorum, or add --stale",
                     node);
         }
-        ark.tell("{} has no lease, so this definition may be incomplete or empty", node);
+        ark.printErr("{} has no lease, so this definition may be incomplete or empty", node);
         return Exit.DEGRADED;
     }
 }

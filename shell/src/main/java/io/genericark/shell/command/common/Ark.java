@@ -177,23 +177,23 @@ public final class Ark {
     public String banner(ClusterSnapshot snapshot) {
         return snapshot.hasQuorum()
                 ? ""
-                : page().painted(Tone.BAD, say(QuorumView.of(snapshot).warning()), 0);
+                : page().painted(Tone.BAD, translate(QuorumView.of(snapshot).warning()), 0);
     }
 
     /** A message's text in the user's language. */
-    public String say(Message message) {
+    public String translate(Message message) {
         return console.language().text(message);
     }
 
-    public String say(String template, @Nullable Object... values) {
-        return say(Message.of(template, values));
+    public String translate(String template, @Nullable Object... values) {
+        return translate(Message.of(template, values));
     }
 
-    public void tell(String template, @Nullable Object... values) {
-        tell(Message.of(template, values));
+    public void printErr(String template, @Nullable Object... values) {
+        printErr(Message.of(template, values));
     }
 
-    public void tell(Message message) {
-        console.tell(say(message));
+    public void printErr(Message message) {
+        console.printErr(translate(message));
     }
 }

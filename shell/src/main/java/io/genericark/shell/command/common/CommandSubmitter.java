@@ -241,7 +241,7 @@ public final class CommandSubmitter {
             var done = await(answer.index(), options, snapshot -> warned(snapshot, answer, towards.apply(snapshot)));
             return finish("done", answer, done);
         } catch (InterruptedException e) {
-            ark.tell(STOPPED_WAITING);
+            ark.printErr(STOPPED_WAITING);
             throw e;
         }
     }
@@ -387,7 +387,7 @@ public final class CommandSubmitter {
     private int finish(String outcome, Answer answer, Message text) {
         var said = answer.unchanged().isEmpty() ? outcome : "unchanged";
         ark.print(
-                () -> ark.say(text) + "\n",
+                () -> ark.translate(text) + "\n",
                 () -> Json.document("ark.result/1", new Result(said, text, answer.events())),
                 List::of);
         return Exit.OK.code();

@@ -12,7 +12,8 @@ import java.util.function.Function;
 public record Dialogue(Ark ark) {
     /** A paragraph, after an empty line. */
     public void explain(Message text) {
-        ark.tell("\n" + ark.page().painted(Tone.PLAIN, ark.say(text), 0).stripTrailing());
+        ark.printErr(
+                "\n" + ark.page().painted(Tone.PLAIN, ark.translate(text), 0).stripTrailing());
     }
 
     /**
@@ -23,7 +24,7 @@ public record Dialogue(Ark ark) {
      */
     public <T> T ask(Message question, String byDefault, Function<String, T> reader) {
         while (true) {
-            var answer = line(ark.say(question) + (byDefault.isEmpty() ? ": " : " [" + byDefault + "]: "));
+            var answer = line(ark.translate(question) + (byDefault.isEmpty() ? ": " : " [" + byDefault + "]: "));
             try {
                 return reader.apply(answer.isEmpty() ? byDefault : answer);
             } catch (CommandFailure e) {
@@ -39,12 +40,12 @@ public record Dialogue(Ark ark) {
 
     /** Asks a yes-or-no question whose default is yes. */
     public boolean agrees(Message question) {
-        return choice(ark.say(question) + " [Y/n] ").orElse(true);
+        return choice(ark.translate(question) + " [Y/n] ").orElse(true);
     }
 
     /** Asks a yes-or-no question whose default is no. */
     public boolean wants(Message question) {
-        return choice(ark.say(question) + " [y/N] ").orElse(false);
+        return choice(ark.translate(question) + " [y/N] ").orElse(false);
     }
 
     private Optional<Boolean> choice(String prompt) {
@@ -73,6 +74,7 @@ public record Dialogue(Ark ark) {
     }
 
     private void object(Message why) {
-        ark.tell("  " + ark.page().painted(Tone.PLAIN, ark.say(why), 2).stripTrailing());
+        ark.printErr(
+                "  " + ark.page().painted(Tone.PLAIN, ark.translate(why), 2).stripTrailing());
     }
 }

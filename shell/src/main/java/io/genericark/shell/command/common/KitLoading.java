@@ -28,7 +28,7 @@ public final class KitLoading {
         try {
             new CommandSubmitter(ark).await(wait, snapshot -> progress(snapshot, kit, nodes));
         } catch (CommandFailure e) {
-            ark.tell("warning: {}", e.message());
+            ark.printErr("warning: {}", e.message());
         }
     }
 

@@ -176,7 +176,7 @@ public final class LocalKits {
                 ownScripts = LocalNode.config(ark, NodeConfigFile.USUAL)
                         .map(ArkConfig::scriptsDir)
                         .orElse(OWN_SCRIPTS);
-                ark.tell(
+                ark.printErr(
                         "warning: the node does not say which files it uses, so {} and the shipped kits are searched: {}",
                         ownScripts,
                         e.message());

@@ -27,7 +27,7 @@ public final class LocalNode {
         try {
             return Optional.of(ConfigFile.load(file).config());
         } catch (ConfigRefusedException e) {
-            ark.tell("warning: {} cannot be read, so the default directories are used", file);
+            ark.printErr("warning: {} cannot be read, so the default directories are used", file);
             return Optional.empty();
         }
     }

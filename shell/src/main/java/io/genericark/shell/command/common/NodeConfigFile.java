@@ -30,7 +30,7 @@ public final class NodeConfigFile {
     }
 
     private static Path usual(Ark ark, Message why) {
-        ark.tell("note: reading {}, because the node did not name its file: {}", USUAL, why);
+        ark.printErr("note: reading {}, because the node did not name its file: {}", USUAL, why);
         return USUAL;
     }
 }

@@ -60,7 +60,7 @@ public record Plans(Ark ark) {
                 .filter(impact -> impact.kind() != Impact.Kind.MOVES || !ark.hasYes())
                 .filter(ark::isNew)
                 .toList();
-        impacts.forEach(this::tell);
+        impacts.forEach(this::printErr);
         if (impacts.stream().anyMatch(Impact::isSevere)
                 && !ark.hasYes()
                 && ark.console().canAsk()
@@ -93,11 +93,11 @@ public record Plans(Ark ark) {
         impacts.stream()
                 .filter(ark::isNew)
                 .filter(impact -> impact.kind() != Impact.Kind.MOVES)
-                .forEach(this::tell);
+                .forEach(this::printErr);
     }
 
-    private void tell(Impact impact) {
-        ark.tell("warning: {}", impact.message());
+    private void printErr(Impact impact) {
+        ark.printErr("warning: {}", impact.message());
     }
 
     /** Fails without quorum: the cluster then decides nothing, and this node does not know its current state. */
@@ -184,7 +184,7 @@ public record Plans(Ark ark) {
                 () -> Json.document("ark.plan/1", plan),
                 () -> plan.id().isEmpty() ? List.of() : List.of(plan.id()));
         if (!isEmpty && ark.format() == Format.TABLE) {
-            ark.tell(next);
+            ark.printErr(next);
         }
         return isEmpty ? Exit.OK.code() : Exit.HAS_CHANGES.code();
     }
@@ -215,7 +215,7 @@ public record Plans(Ark ark) {
     private void confirm(
             ClusterSnapshot snapshot, List<Command> commands, List<Step> steps, List<VipMoves.Write> writes) {
         if (steps.stream().anyMatch(s -> s.kind() == Step.Kind.REMOVE)) {
-            ark.tell((PlanText.of(steps, ark.page()) + new VipMoves(ark).text(writes)).stripTrailing());
+            ark.printErr((PlanText.of(steps, ark.page()) + new VipMoves(ark).text(writes)).stripTrailing());
             warn(snapshot, commands);
             ask("Continue?");
         }
@@ -243,6 +243,6 @@ public record Plans(Ark ark) {
                         .submit(command)
                         .refusal(),
                 new Rejection(Rejection.Kind.STALE, Message.of("nothing has to change")));
-        return ark.say("nothing to do: {}", refusal.message()) + "\n";
+        return ark.translate("nothing to do: {}", refusal.message()) + "\n";
     }
 }

@@ -18,14 +18,14 @@ record PushQuestion(Ark ark) {
             return;
         }
         found.files()
-                .forEach((node, files) -> ark.tell(
+                .forEach((node, files) -> ark.printErr(
                         "warning: {} has changes that this node lacks, in {}. The push replaces them, and keeps a copy in .replaced in the"
                                 + " scripts directory. To keep them in use, run ark kit push {} there instead",
                         node,
                         String.join(", ", files),
                         push.name()));
         found.unknown()
-                .forEach((node, why) -> ark.tell(
+                .forEach((node, why) -> ark.printErr(
                         "warning: {} may have changes that the push would replace: {}",
                         node,
                         Message.unstructured(why)));

@@ -95,19 +95,19 @@ public abstract class Subcommand {
         ark().print(table, json, names);
     }
 
-    protected final String say(Message message) {
-        return ark().say(message);
+    protected final String translate(Message message) {
+        return ark().translate(message);
     }
 
-    protected final String say(String template, @Nullable Object... values) {
-        return ark().say(template, values);
+    protected final String translate(String template, @Nullable Object... values) {
+        return ark().translate(template, values);
     }
 
-    protected final void tell(Message message) {
-        ark().tell(message);
+    protected final void printErr(Message message) {
+        ark().printErr(message);
     }
 
-    protected final void tell(String template, @Nullable Object... values) {
-        ark().tell(template, values);
+    protected final void printErr(String template, @Nullable Object... values) {
+        ark().printErr(template, values);
     }
 }

@@ -124,13 +124,14 @@ public record VipMoves(Ark ark) {
                 dryRun.plan().findings().stream()
                         .filter(finding ->
                                 finding.kind() != PlanFinding.Kind.MISSING && finding.kind() != PlanFinding.Kind.ZONE)
-                        .forEach(finding -> ark.tell("warning: {}", Message.unstructured(finding.toString())));
+                        .forEach(finding -> ark.printErr("warning: {}", Message.unstructured(finding.toString())));
                 return new Move(writes, from == null ? List.of() : dryRun.cutOff(from.value()));
             }
         } catch (CommandFailure | UnreadableSnapshotException | IllegalArgumentException e) {
             why = String.valueOf(e.getMessage());
         }
-        ark.tell("warning: it is unknown whether all clients of {} reach {}: {}", tag, to, Message.unstructured(why));
+        ark.printErr(
+                "warning: it is unknown whether all clients of {} reach {}: {}", tag, to, Message.unstructured(why));
         return new Move(writes, List.of());
     }
 
@@ -152,14 +153,14 @@ public record VipMoves(Ark ark) {
                     to,
                     anyway);
         }
-        ark.tell("warning: {}", problem);
+        ark.printErr("warning: {}", problem);
     }
 
     /** The writes as lines; nothing if there are none. */
     public String text(List<Write> writes) {
         return writes.isEmpty()
                 ? ""
-                : ark.say("Writes in AWS, in this order:") + "\n"
+                : ark.translate("Writes in AWS, in this order:") + "\n"
                         + writes.stream()
                                 .map(write -> "  " + write.target() + ": " + write.change() + "\n")
                                 .collect(Collectors.joining());

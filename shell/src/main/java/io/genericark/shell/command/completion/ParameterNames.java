@@ -54,7 +54,8 @@ public record ParameterNames(Ark ark) implements DescribedNames {
                 .flatMap(each -> each.parameters().stream())
                 .filter(parameter -> before.stream().noneMatch(word -> word.startsWith(parameter.name() + "=")))
                 .forEach(parameter -> words(parameter)
-                        .forEach(word -> names.put(word, word.endsWith("=") ? ark.say(KitCheck.help(parameter)) : "")));
+                        .forEach(word ->
+                                names.put(word, word.endsWith("=") ? ark.translate(KitCheck.help(parameter)) : "")));
         return names;
     }
 

@@ -136,9 +136,9 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
                     ark(), snapshot, DrillView.of(Drill.requested(0, resolved, "", new TreeSet<>())), () -> text);
             return Exit.HAS_CHANGES.code();
         }
-        tell(text.stripTrailing());
+        printErr(text.stripTrailing());
         if (plan.isScheduled()) {
-            tell(FutureTime.confirmation(
+            printErr(FutureTime.confirmation(
                     plan.atMillis(), Instant.ofEpochMilli(nowMillis()).atZone(zone())));
         }
         if (!yes) {
@@ -151,7 +151,7 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
         try {
             return watch(start.seen());
         } catch (InterruptedException e) {
-            tell("stopped waiting; the drill continues. Next: ark drill report, or: ark drill cancel");
+            printErr("stopped waiting; the drill continues. Next: ark drill report, or: ark drill cancel");
             throw e;
         }
     }

@@ -103,10 +103,10 @@ final class AuditCommand extends Subcommand implements Callable<Integer> {
                 () -> Json.document("ark.audit/1", snapshot, "audit", audit),
                 List::of);
         if (since != null && rows.size() > count) {
-            tell(HistoryCommand.onlyLatest(count));
+            printErr(HistoryCommand.onlyLatest(count));
         }
         audit.missing()
-                .forEach(each -> tell(
+                .forEach(each -> printErr(
                         "note: requests that {} refused are missing: {}",
                         each.node(),
                         Message.unstructured(each.why())));

@@ -62,7 +62,7 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 
     private void follow(ClusterSnapshot snapshot, Predicate<ClusterEvent> wanted) {
         if (!snapshot.hasQuorum()) {
-            tell(banner(snapshot).stripTrailing());
+            printErr(banner(snapshot).stripTrailing());
         }
         var text = text();
         ark().node().watch(0, reply -> {

@@ -122,7 +122,7 @@ public final class HistoryCommand extends Subcommand implements Callable<Integer
         if (since != null
                 && found.operations().size() == count
                 && (count == MOST || latest(from, count + 1).operations().size() > count)) {
-            tell(onlyLatest(count));
+            printErr(onlyLatest(count));
         }
     }
 

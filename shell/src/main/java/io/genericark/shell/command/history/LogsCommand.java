@@ -96,12 +96,12 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
         if (node != null && found.missing().containsKey(node)) {
             throw Objects.requireNonNull(found.missing().get(node));
         }
-        found.missing().forEach((each, why) -> tell("note: no log of {}: {}", each, why.message()));
+        found.missing().forEach((each, why) -> printErr("note: no log of {}: {}", each, why.message()));
         if (since != null
                 && (lines.size() > most
                         || found.answers().values().stream()
                                 .anyMatch(part -> part.lines().size() >= most))) {
-            tell(
+            printErr(
                     "note: these are only the latest {} lines of that time. Next: choose with --level, --tag or --node",
                     most);
         }
@@ -154,7 +154,7 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
             remember(last, next.answers());
             next.missing().forEach((each, why) -> {
                 if (silent.add(each)) {
-                    tell("note: no log of {} for now: {}", each, Message.of(why));
+                    printErr("note: no log of {} for now: {}", each, Message.of(why));
                 }
             });
             silent.removeAll(next.answers().keySet());

@@ -71,7 +71,7 @@ public final class KitCommand extends Subcommand {
         var snapshot = snapshot();
         var row = KitRow.of(snapshot, KitCompatibility.baseName(name));
         print(
-                () -> KitText.one(kit, page()) + say(KitCheck.list(kit)) + "\n\n"
+                () -> KitText.one(kit, page()) + translate(KitCheck.list(kit)) + "\n\n"
                         + KitText.nodes(List.of(row), List.of(), page()),
                 () -> Json.document("ark.kit/1", new One(kit, row)),
                 () -> List.of(kit.name()));

@@ -57,7 +57,7 @@ final class KitLintCommand extends Subcommand implements Callable<Integer> {
         if (!names.isEmpty()) {
             sources.keySet().stream()
                     .filter(source -> !names.contains(source))
-                    .forEach(source -> tell("checked {}", source));
+                    .forEach(source -> printErr("checked {}", source));
         }
         var linted = new Linted(sources.size(), findings);
         print(

@@ -53,12 +53,12 @@ final class KitNewCommand extends Subcommand implements Callable<Integer> {
         var made = new Made(name, language.name().toLowerCase(Locale.ROOT), files);
         print(() -> String.join("\n", files) + "\n", () -> Json.document("ark.kit-new/1", made), () -> files);
         if (language == KitTemplate.JAVA && version.isEmpty()) {
-            tell(
+            printErr(
                     "warning: {} does not exist, so Maven will not find plugin-api. Next: copy the directory"
                             + " 'maven' of an installation of ark there",
                     repository.directory());
         }
-        tell("Next: {}", Message.unstructured(next(files.getFirst())));
+        printErr("Next: {}", Message.unstructured(next(files.getFirst())));
         return Exit.OK.code();
     }
 

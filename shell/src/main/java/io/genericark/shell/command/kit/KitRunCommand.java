@@ -157,7 +157,7 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
         var target = target(place, cluster, resource);
         var printer = new Printer();
         try (var trial = TrialRun.open(trialPlace(place, config, target), place.kit(), printer::add)) {
-            tell(
+            printErr(
                     "running {} of {} as {}, outside of the cluster",
                     action.word(),
                     trial.kit().source(),
@@ -221,7 +221,7 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
     }
 
     private int onNode(Resource resource, KitAction action) {
-        tell("running {} of {} in this node's kit-host", action.word(), resource.tag());
+        printErr("running {} of {} in this node's kit-host", action.word(), resource.tag());
         var ran = ark().node().run(new AdminRequest.RunKit(resource.tag(), action.word(), timeout.toMillis()));
         ran.log().forEach(this::show);
         return print(action, resource.tag().value(), ran);
@@ -276,7 +276,7 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
             return code;
         }
         if (!isClusters) {
-            tell(
+            printErr(
                     "What it has started stays, and no guard watches it. To stop it, run the action remove of {} with the same options",
                     kit);
             return code;
@@ -289,7 +289,7 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
                     target.tag(),
                     Message.unstructured(removed.reason()));
         }
-        tell("{} was removed again, because the cluster may start it", target.tag());
+        printErr("{} was removed again, because the cluster may start it", target.tag());
         return code;
     }
 

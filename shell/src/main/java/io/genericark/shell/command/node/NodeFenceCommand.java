@@ -34,8 +34,8 @@ final class NodeFenceCommand extends Subcommand implements Callable<Integer> {
         requirePossible(snapshot);
         if (!yes) {
             var steps = Simulations.lose(snapshot, node);
-            tell(PlanText.of(steps, page()).stripTrailing());
-            plans().ask(say("Power {} off?", node));
+            printErr(PlanText.of(steps, page()).stripTrailing());
+            plans().ask(translate("Power {} off?", node));
         }
         ark().node().fence(node);
         var result =
@@ -43,7 +43,7 @@ final class NodeFenceCommand extends Subcommand implements Callable<Integer> {
                         ? "{} was powered off, and fencing starts it again"
                         : "{} is off. It stays off until you start it";
         print(
-                () -> say(result, node) + "\n",
+                () -> translate(result, node) + "\n",
                 () -> Json.document("ark.fenced/1", snapshot, "fenced", node),
                 () -> List.of(node.value()));
         return Exit.OK.code();

@@ -40,7 +40,8 @@ final class NodeRemoveCommand extends Subcommand implements Callable<Integer> {
         }
         plans().requireHarmless(now, List.of(command));
         new VipMoves(ark()).checkLeaving(now, node, Plans.afterMoves(now, command));
-        var question = say("The resources on {} move to other nodes, and ark stops there. Remove {}?", node, node);
+        var question =
+                translate("The resources on {} move to other nodes, and ark stops there. Remove {}?", node, node);
         if (!yes) {
             plans().ask(question);
         }

@@ -79,7 +79,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
             return finish(replace, inheritance);
         }
         if (isMember && !yes) {
-            plans().ask(say("{} is a node of the cluster already. Let it replace {}?", node, old));
+            plans().ask(translate("{} is a node of the cluster already. Let it replace {}?", node, old));
         }
         prepare(new AddNode(node, leaving.role(), address, new TreeMap<>(), null), inheritance);
         return finish(new RemoveNode(old), inheritance);
@@ -93,7 +93,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
         new VipMoves(ark())
                 .checkLeaving(snapshot, old, Plans.afterMoves(snapshot, new Command.SetMode(old, NodeMode.STANDBY)));
         var code = CommandSubmitter.afterReview(ark()).service(replace, wait, this::replaced);
-        tellRest(inheritance);
+        printRemainingSteps(inheritance);
         return code;
     }
 
@@ -110,7 +110,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
             isReady = true;
         } finally {
             if (!isReady) {
-                tell("{} stays in the cluster for now. To finish replacing it, repeat the command", old);
+                printErr("{} stays in the cluster for now. To finish replacing it, repeat the command", old);
             }
         }
     }
@@ -125,7 +125,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
             return code;
         } finally {
             if (!isDone) {
-                tellRest(inheritance);
+                printRemainingSteps(inheritance);
             }
         }
     }
@@ -144,8 +144,8 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
         }
     }
 
-    private void tellRest(Inheritance inheritance) {
-        tell("Next, when {} has replaced {}:\n{}", node, old, inheritance.text());
+    private void printRemainingSteps(Inheritance inheritance) {
+        printErr("Next, when {} has replaced {}:\n{}", node, old, inheritance.text());
     }
 
     /** Tells the user that the old node's own parameters are not inherited, because such values describe the old machine. */
@@ -153,7 +153,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
         snapshot.state().resources().forEach((tag, resource) -> {
             var own = resource.nodeParameters().get(old);
             if (own != null && !own.isEmpty() && !resource.nodeParameters().containsKey(node)) {
-                tell(
+                printErr(
                         "note: {} does not inherit the parameters of {} for {}. Next: ark resource set {} {}/NAME=VALUE",
                         node,
                         tag,

@@ -36,14 +36,14 @@ record RestartPreparation(Ark ark, NodeId node) {
         for (var tag : needingArk(snapshot.state())) {
             var target = target(snapshot.state(), tag);
             if (target.isEmpty()) {
-                ark.tell(
+                ark.printErr(
                         "{} does not work while ark is stopped on {}, and no other node can take it. Next: ark why {}",
                         tag,
                         node,
                         tag);
                 continue;
             }
-            ark.tell("{} does not work while ark is stopped on {}, so it moves to {}", tag, node, target.get());
+            ark.printErr("{} does not work while ark is stopped on {}, so it moves to {}", tag, node, target.get());
             new CommandSubmitter(ark)
                     .quietly(
                             new Switchover(tag, target.get(), "it needs ark, which is about to stop on " + node),

@@ -50,7 +50,7 @@ public final class DataCommand extends Subcommand implements Callable<Integer> {
         var command = new AcceptData(
                 tag, node, election == null ? snapshot.state().dataOf(tag).version() : election.id());
         var question = Message.of("The writes that the copy of {} on {} lacks will be lost. Use it?", tag, node);
-        return plans().vouched(snapshot, command, yes, say(question));
+        return plans().vouched(snapshot, command, yes, translate(question));
     }
 
     @Command(
@@ -62,7 +62,7 @@ public final class DataCommand extends Subcommand implements Callable<Integer> {
             @Option(names = "--yes", description = "do not ask") boolean yes) {
         var question = Message.of(
                 "The copy of {} on {} will be replaced, and cannot take over until then. Replace it?", tag, node);
-        return plans().vouched(snapshot(), new RebuildCopy(tag, node), yes, say(question));
+        return plans().vouched(snapshot(), new RebuildCopy(tag, node), yes, translate(question));
     }
 
     @Command(

@@ -85,7 +85,7 @@ public final class DataRestartCommand extends Subcommand implements Callable<Int
             for (var node : secondRound(again)) {
                 var warning = restart(node);
                 if (!warning.isEmpty()) {
-                    tell("warning: {}", Message.unstructured(warning));
+                    printErr("warning: {}", Message.unstructured(warning));
                 }
             }
         } catch (CommandFailure e) {
@@ -96,7 +96,7 @@ public final class DataRestartCommand extends Subcommand implements Callable<Int
                             e.message(),
                             tag));
         } catch (InterruptedException e) {
-            tell("stopped; the cluster finishes the present step. To start again: ark data restart {}", tag);
+            printErr("stopped; the cluster finishes the present step. To start again: ark data restart {}", tag);
             throw e;
         }
         return submitter().done(Message.of("all copies of {} were restarted; the primary is on {}", tag, move.to()));
@@ -123,20 +123,20 @@ public final class DataRestartCommand extends Subcommand implements Callable<Int
         }
         var policy = snapshot.state().replicationOf(tag).policy();
         if (policy.among(new TreeSet<>(replicas.subList(1, replicas.size()))).areTooFew()) {
-            tell("warning: with replication=strict, writes to {} wait while a replica restarts", tag);
+            printErr("warning: with replication=strict, writes to {} wait while a replica restarts", tag);
         }
         if (yes) {
             new VipMoves(ark()).check(snapshot, move);
             plans().warn(snapshot, List.of(move));
         } else {
-            tell("The replicas of {} restart one by one. Then the primary restarts by this switchover:", tag);
+            printErr("The replicas of {} restart one by one. Then the primary restarts by this switchover:", tag);
             plans().confirm(snapshot, move);
         }
     }
 
     /** Returns the warning of its kit, once the replica follows again. */
     private String restart(NodeId node) throws InterruptedException {
-        tell("restarting the replica on {}", node);
+        printErr("restarting the replica on {}", node);
         CommandSubmitter.afterReview(ark())
                 .quietly(
                         new RestartCopy(tag, node),
@@ -151,7 +151,7 @@ public final class DataRestartCommand extends Subcommand implements Callable<Int
         if (!primary.equals(before.state().placementOf(tag).owner())) {
             throw Exit.FAILED.failure(RestartProgress.interrupted(tag));
         }
-        tell("switching over from {} to {}", primary, move.to());
+        printErr("switching over from {} to {}", primary, move.to());
         var submitter = CommandSubmitter.afterReview(ark());
         var moved = Hierarchies.wantedName(before.state(), Hierarchies.of(before.state(), tag));
         submitter.quietly(

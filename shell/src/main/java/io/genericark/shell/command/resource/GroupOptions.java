@@ -14,7 +14,7 @@ final class GroupOptions {
     Group resolve(Ark ark, Tag tag) {
         var group = only ? Group.only(tag) : Group.of(ark.node().bareSnapshot().state(), tag);
         if (!group.strays().isEmpty()) {
-            ark.tell(
+            ark.printErr(
                     "warning: skipping {}, because the group {} does not depend on them. Next: ark resource depend {} TAG,"
                             + " or ark resource set {} members=TAGS",
                     String.join(", ", group.strays()),

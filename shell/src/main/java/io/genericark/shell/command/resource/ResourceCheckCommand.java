@@ -33,9 +33,9 @@ final class ResourceCheckCommand extends Subcommand implements Callable<Integer>
         Lookup.resource(snapshot, tag);
         var owner = snapshot.state().placementOf(tag).owner();
         if (owner == null) {
-            tell("note: {} is out of service", tag);
+            printErr("note: {} is out of service", tag);
         } else if (!on.equals(owner)) {
-            tell(
+            printErr(
                     "note: checking on {}, but {} is on {}. To check it there: ark resource check {} --node {}",
                     on,
                     tag,

@@ -134,16 +134,16 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
         for (var done = 0; done < commands.size(); done++) {
             var code = line.execute(commands.get(done).toArray(String[]::new));
             if (code != Exit.OK.code()) {
-                tell(written("These commands have not succeeded yet:", commands.subList(done, commands.size())));
+                printErr(written("These commands have not succeeded yet:", commands.subList(done, commands.size())));
                 return code;
             }
         }
-        tell(written("The same without questions:", commands));
+        printErr(written("The same without questions:", commands));
         return Exit.OK.code();
     }
 
     private String written(String heading, List<List<String>> commands) {
-        return "\n" + say(Message.of(heading))
+        return "\n" + translate(Message.of(heading))
                 + commands.stream()
                         .map(words -> "\n  ark " + new WrittenCommand(words.toArray(String[]::new)))
                         .collect(Collectors.joining());
@@ -182,17 +182,17 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
         warnWhereMissing(resource, found);
         kits.warnings().stream()
                 .filter(warning -> warning.source().equals(found.source()))
-                .forEach(warning -> tell("warning: {}", Message.unstructured(warning.sentence())));
-        new ParameterWarnings(found, tag).ofAll(given).forEach(this::tell);
-        tellLongRelease(resource);
-        PasswordHints.of(tag, parameters).forEach(this::tell);
+                .forEach(warning -> printErr("warning: {}", Message.unstructured(warning.sentence())));
+        new ParameterWarnings(found, tag).ofAll(given).forEach(this::printErr);
+        noteLongRelease(resource);
+        PasswordHints.of(tag, parameters).forEach(this::printErr);
         return exit;
     }
 
-    private void tellLongRelease(Resource resource) {
+    private void noteLongRelease(Resource resource) {
         var millis = resource.policy().releaseMillis();
         if (millis > 0 && !policy.containsKey("release")) {
-            tell(
+            printErr(
                     "note: with this kit a release of {} may take {}, and after a failover the next node waits"
                             + " for it. To change that: ark resource set {} --policy release=TIME",
                     resource.tag(),
@@ -212,7 +212,7 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
                 .filter(n -> known.priorities().containsKey(new NodeId(n)))
                 .toList();
         if (!missing.isEmpty() && resource.kit().indexOf(':') < 0) {
-            tell(
+            printErr(
                     "warning: kit {} is not installed on {}, so {} cannot run there. Next: {}",
                     row.kit(),
                     String.join(" ", missing),

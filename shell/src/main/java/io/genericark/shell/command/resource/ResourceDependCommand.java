@@ -52,7 +52,7 @@ final class ResourceDependCommand extends Subcommand implements Callable<Integer
             if (wait.waits() && ChildStart.command(snapshot.state(), needs).isPresent()) {
                 startChild(snapshot, owner);
             } else if (!yes) {
-                tell("{} starts on {}. If that fails, {} stops there, too", child, owner, parent);
+                printErr("{} starts on {}. If that fails, {} stops there, too", child, owner, parent);
                 plans().ask("Continue?");
             }
         }
@@ -78,7 +78,7 @@ final class ResourceDependCommand extends Subcommand implements Callable<Integer
                             child,
                             child));
         } catch (InterruptedException e) {
-            tell("{} does not need {} yet. Next: repeat the command", parent, child);
+            printErr("{} does not need {} yet. Next: repeat the command", parent, child);
             throw e;
         }
     }

@@ -41,7 +41,7 @@ final class ResourceListCommand extends Subcommand implements Callable<Integer> 
                 () -> Json.document("ark.resources/1", snapshot, "resources", rows),
                 selection::tags);
         if (isUnmatched) {
-            tell("no resource matches {}", selection.filter());
+            printErr("no resource matches {}", selection.filter());
         }
         return 0;
     }

@@ -106,7 +106,7 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
                 submitter.now(amendment);
             }
         }
-        PasswordHints.of(tag, parameters).forEach(this::tell);
+        PasswordHints.of(tag, parameters).forEach(this::printErr);
         if (restart) {
             var owner = snapshot.state().placementOf(tag).owner();
             return submitter.service(new Command.Restart(tag), wait, l -> Progress.toService(l, tag, owner));
@@ -123,7 +123,7 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
             var given = NodeParameters.split(parameters);
             var kit = KitCheck.find(ark().node().kitsToUse(resource.kit()), resource.kit());
             KitCheck.valid(kit, given);
-            new ParameterWarnings(kit, tag).ofGiven(given).forEach(this::tell);
+            new ParameterWarnings(kit, tag).ofGiven(given).forEach(this::printErr);
             withDelay = new KitTimeouts(kit, given)::coveringDelay;
             if (!given.everywhere().isEmpty()) {
                 changes.add(_ -> new Command.SetParameters(tag, given.everywhere()));

@@ -77,7 +77,7 @@ final class ResourceShowCommand extends Subcommand implements Callable<Integer> 
             if (e.exit() == Exit.INTERRUPTED) {
                 throw e;
             }
-            tell("note: the defaults of kit {} are not shown: {}", kit, e.message());
+            printErr("note: the defaults of kit {} are not shown: {}", kit, e.message());
             return List.of();
         }
     }

@@ -45,7 +45,7 @@ final class ResourceUnsetCommand extends Subcommand implements Callable<Integer>
         var kit = KitCheck.find(ark().node().kitsToUse(resource.kit()), resource.kit());
         var remaining = remaining(resource, removed);
         KitCheck.optional(kit, remaining);
-        new ParameterWarnings(kit, tag).ofMissing(remaining).forEach(this::tell);
+        new ParameterWarnings(kit, tag).ofMissing(remaining).forEach(this::printErr);
         var submitter = submitter();
         if (!removed.everywhere().isEmpty()) {
             submitter.now(new UnsetParameters(

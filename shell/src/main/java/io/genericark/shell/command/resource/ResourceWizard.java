@@ -63,7 +63,7 @@ final class ResourceWizard {
         if (given != null) {
             requireFree(given);
         }
-        ark.tell("Enter accepts the value in brackets. Ctrl-C stops, and nothing is created.");
+        ark.printErr("Enter accepts the value in brackets. Ctrl-C stops, and nothing is created.");
         var kit = kit(Message.of("Kit"));
         var tag = given != null
                 ? given
@@ -99,7 +99,7 @@ final class ResourceWizard {
             if (found.isPresent()) {
                 return found.get();
             }
-            ark.tell(KitText.list(kits, ark.page()).stripTrailing());
+            ark.printErr(KitText.list(kits, ark.page()).stripTrailing());
         }
     }
 
@@ -159,7 +159,7 @@ final class ResourceWizard {
         var name = parameter.name();
         dialogue.explain(Message.of("{} ({})", name, KitCheck.help(parameter)));
         if (PasswordHints.isPassword(name)) {
-            ark.tell(
+            ark.printErr(
                     "To keep it out of the cluster's state, put it into ark.kits.secrets-dir on each node, and answer secret:FILE");
         }
         // an agent may not use the default that it documents, so that value counts if it is typed

@@ -178,7 +178,7 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
         }
         new VipMoves(ark()).check(snapshot, command);
         var exit = submitter().now(command);
-        tell(FutureTime.confirmation(time.toInstant().toEpochMilli(), now));
+        printErr(FutureTime.confirmation(time.toInstant().toEpochMilli(), now));
         return exit;
     }
 

@@ -70,7 +70,7 @@ public final class AlertCommand extends Subcommand implements Callable<Integer> 
             throw unreadable(outbox.directory(), e);
         }
         if (destinations.isEmpty()) {
-            tell("Next: write {}, then: ark alert test", config.alertsFile());
+            printErr("Next: write {}, then: ark alert test", config.alertsFile());
         }
         return Exit.OK.code();
     }
@@ -150,7 +150,7 @@ public final class AlertCommand extends Subcommand implements Callable<Integer> 
                 }
             }
         } catch (IOException e) {
-            tell("note: the node does not learn of this result: {}", e);
+            printErr("note: the node does not learn of this result: {}", e);
         }
     }
 

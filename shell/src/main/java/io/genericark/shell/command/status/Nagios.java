@@ -18,25 +18,25 @@ record Nagios(Ark ark) {
         try {
             return of(status.get());
         } catch (CommandFailure unreachable) {
-            return say(UNKNOWN, "UNKNOWN - " + unreachable.getMessage());
+            return print(UNKNOWN, "UNKNOWN - " + unreachable.getMessage());
         }
     }
 
     private int of(StatusView status) {
         var problems = status.problems();
         if (problems.isEmpty()) {
-            return say(
+            return print(
                     OK,
                     "OK - cluster " + status.cluster() + ", "
                             + status.hierarchies().size() + " hierarchies");
         }
         var text = problems.stream().map(problem -> problem.text().text()).collect(Collectors.joining("; "));
         return problems.stream().anyMatch(p -> p.severity() == Severity.ERROR)
-                ? say(CRITICAL, "CRITICAL - " + text)
-                : say(WARNING, "WARNING - " + text);
+                ? print(CRITICAL, "CRITICAL - " + text)
+                : print(WARNING, "WARNING - " + text);
     }
 
-    private int say(int code, String text) {
+    private int print(int code, String text) {
         ark.console().show("ARK " + text + "\n");
         return code;
     }

@@ -80,7 +80,7 @@ record RegionCheck(Ark ark, ClusterSnapshot snapshot) {
     }
 
     private <T> Optional<T> unknown(Message why) {
-        ark.tell("note: not all regions of the voters are known: {}", why);
+        ark.printErr("note: not all regions of the voters are known: {}", why);
         return Optional.empty();
     }
 }

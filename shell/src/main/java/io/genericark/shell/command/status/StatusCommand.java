@@ -76,7 +76,7 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
                 throw unreachable;
             }
             ark().console().out().print(before);
-            tell("ark: {}", unreachable.message());
+            printErr("ark: {}", unreachable.message());
             return unreachable.exit();
         }
         var status = view(snapshot.withChecks(ark().node().checksElsewhere(snapshot)));

@@ -37,7 +37,7 @@ public final class VipCommand extends Subcommand {
 
     private String table(List<Vip> vips) {
         if (vips.isEmpty()) {
-            return say("no resource has a parameter named vip") + "\n";
+            return translate("no resource has a parameter named vip") + "\n";
         }
         var table = new Table("RESOURCE", "VIP", "KIT", "STATE", "ON");
         vips.forEach(v -> table.row(v.tag(), v.vip(), v.kit(), v.state(), v.on().isEmpty() ? "-" : v.on()));

@@ -114,7 +114,7 @@ public final class VipOptions {
             if (!KitCompatibility.baseName(Lookup.resource(current, tag).kit()).equals(ONE_VPC)) {
                 throw e;
             }
-            ark.tell("warning: only the tables of the node's VPC are traced: {}", e.message());
+            ark.printErr("warning: only the tables of the node's VPC are traced: {}", e.message());
             return Optional.empty();
         }
     }

@@ -199,16 +199,16 @@ final class VipRepairCommand extends Subcommand implements Callable<Integer> {
         var changes = plan ? Message.of("{} on {}: changes to make: {}", tag, repair.owner(), repair.changes()) : made;
         var heading = repair.changes() == 0 ? nothing : changes;
 
-        var text = new StringBuilder(say(heading)).append('\n');
+        var text = new StringBuilder(translate(heading)).append('\n');
         repair.plan().forEach(line -> text.append("  ").append(line).append('\n'));
         repair.remaining()
                 .forEach(problem -> text.append(StatusText.problem(ProblemRow.of(tag.value(), problem), page())));
         repair.unchecked()
-                .forEach(
-                        part -> text.append(say(Message.of("{} could not be checked: {}", part.title(), part.reason())))
-                                .append('\n'));
+                .forEach(part -> text.append(
+                                translate(Message.of("{} could not be checked: {}", part.title(), part.reason())))
+                        .append('\n'));
         if (!repair.unchecked().isEmpty()) {
-            text.append(say(Message.of("Next: ark status, which shows whether the repair goes on")))
+            text.append(translate(Message.of("Next: ark status, which shows whether the repair goes on")))
                     .append('\n');
         }
         return text.toString();

@@ -42,7 +42,7 @@ final class VipSnapshotCommand extends Subcommand implements Callable<Integer> {
             throw UserFile.unwritten(file, e);
         }
         print(
-                () -> say("wrote {}\nNext: ark vip plan --from-snapshot {} --to NODE", file, file) + "\n",
+                () -> translate("wrote {}\nNext: ark vip plan --from-snapshot {} --to NODE", file, file) + "\n",
                 () -> Json.document("ark.vip-snapshot/1", snapshot, "file", file.toString()),
                 () -> List.of(file.toString()));
         return Exit.OK.code();

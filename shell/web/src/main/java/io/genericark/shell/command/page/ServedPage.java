@@ -37,13 +37,13 @@ public final class ServedPage implements WebPage {
             if (options.isService()) {
                 publish(ark, server.page());
             } else {
-                ark.tell(
+                ark.printErr(
                         "The link works once and carries your rights; the next one appears when it is used. Ctrl-C ends the"
                                 + " page.");
                 new CountDownLatch(1).await();
             }
         } catch (InterruptedException ctrlC) {
-            ark.tell("the page is no longer served");
+            ark.printErr("the page is no longer served");
         }
     }
 
@@ -76,7 +76,7 @@ public final class ServedPage implements WebPage {
     /** Publishes the page's address, and blocks until this process is stopped. */
     private static void publish(Ark ark, URI page) throws InterruptedException {
         try (var _ = ServiceAddress.publish(ark.node().socket(), page)) {
-            ark.tell("serving {}. Each user gets a link with: ark ui --link", page);
+            ark.printErr("serving {}. Each user gets a link with: ark ui --link", page);
             new CountDownLatch(1).await();
         } catch (IOException e) {
             throw Exit.FAILED.failure(
