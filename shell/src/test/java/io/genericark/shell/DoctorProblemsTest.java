@@ -94,7 +94,7 @@ class DoctorProblemsTest extends WithWebService {
         assertThat(doctorAfter(Duration.ofSeconds(61)).code()).isEqualTo(3);
     }
 
-    /** So long after {@code web} began to move. */
+    /** Runs doctor this long after {@code web} began to move. */
     private Ran doctorAfter(Duration time) {
         var clock = new SteppedTime();
         clock.pause(cluster.state().placementOf(WEB).sinceMillis() + time.toMillis() - clock.nowMillis());

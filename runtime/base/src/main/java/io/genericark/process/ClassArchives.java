@@ -73,7 +73,7 @@ public final class ClassArchives {
         return options(role, System.getProperty(PROGRAM), System.getProperty(MODE));
     }
 
-    /** As {@link #options(Role)}, for the installation in this directory. */
+    /** The JVM options of a role, as {@link #options(Role)} gives them, for the installation in this directory. */
     public static List<String> options(Role role, Path program) {
         return options(role, program.toString(), System.getProperty(MODE));
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * directory. Thread-safe; blocks on the file system.
  */
 public interface FileAccess {
-    /** Those of this machine. */
+    /** The implementation for this machine's operating system. */
     public FileAccess CURRENT = Platform.CURRENT.files();
 
     /** Why a file is not private, and the command that makes it so. */
@@ -40,7 +40,7 @@ public interface FileAccess {
     /** The rights of users other than the owner and its group, and a group's right to write; empty if there are none. */
     Optional<String> rightsOfOthers(Path file) throws IOException;
 
-    /** Empty if no user but that of this process, and administrators, can use a file. */
+    /** How other users can get at a file; empty if only the user of this process and administrators can use it. */
     Optional<Exposure> exposure(Path file) throws IOException;
 
     /** The command with which an operator makes a file private. */

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Connections between processes of this machine, named by a path: Unix sockets, or named pipes on Windows. Thread-safe; blocks. */
 public interface LocalSockets {
-    /** Those of this machine. */
+    /** The implementation for this machine's operating system. */
     LocalSockets CURRENT = Platform.CURRENT.sockets();
 
     /** The server's side. The kernel checks who may connect, by the actual groups of the connecting process. */

@@ -10,7 +10,7 @@ import java.util.Optional;
  * guard change addresses in the same way. Thread-safe; a call cannot be interrupted.
  */
 public interface NetworkAdapters {
-    /** Those of this machine; empty on Linux. */
+    /** This machine's network adapters under Windows; empty on Linux. */
     static Optional<NetworkAdapters> ofMachine() {
         return Platform.CURRENT.adapters();
     }
@@ -26,9 +26,9 @@ public interface NetworkAdapters {
     /** Where an address comes from. */
     enum Origin {
         STATIC,
-        /** From DHCP or a router. */
+        /** The address comes from DHCP or a router. */
         DYNAMIC,
-        /** From a router, with a random suffix for privacy. */
+        /** The address comes from a router, and has a random suffix for privacy. */
         TEMPORARY
     }
 
@@ -48,7 +48,7 @@ public interface NetworkAdapters {
 
     List<Adapter> adapters() throws IOException;
 
-    /** Those of all adapters. */
+    /** The addresses of all adapters. */
     List<Address> addresses() throws IOException;
 
     /**

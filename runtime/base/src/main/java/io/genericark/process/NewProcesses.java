@@ -22,7 +22,7 @@ public final class NewProcesses {
         this.lastBefore = lastBefore;
     }
 
-    /** Those that are started from now on; all, where the kernel does not tell its last id. */
+    /** Selects the processes that are started from now on; all processes, where the kernel does not reveal its last id. */
     public static NewProcesses fromNow() {
         return Platform.isWindows() ? ALL : new NewProcesses(lastId());
     }

@@ -10,15 +10,15 @@ import java.util.Optional;
  * {@code /proc}, signals, POSIX modes and Win32 only through it. Thread-safe.
  */
 public interface Platform {
-    /** That of this machine. */
+    /** The platform that this process runs on. */
     Platform CURRENT = load(isWindows() ? "windows.Windows" : "linux.Linux");
 
-    /** For features that only one system has. */
+    /** Whether this is Windows. Use it only for features that one system lacks. */
     public static boolean isWindows() {
         return File.separatorChar == '\\';
     }
 
-    /** By name, so that neither system loads the classes of the other. */
+    /** Loads a platform by name, so that neither system loads the classes of the other. */
     private static Platform load(String name) {
         try {
             return Class.forName("io.genericark.process." + name)
@@ -61,9 +61,9 @@ public interface Platform {
 
     LocalSockets sockets();
 
-    /** Empty on Linux, where systemd is reached through its own programs. */
+    /** The service manager of Windows; empty on Linux, where systemd is reached through its own programs. */
     Optional<Services> services();
 
-    /** Empty on Linux, where addresses are changed through iproute2. */
+    /** The network adapters of Windows; empty on Linux, where addresses are changed through iproute2. */
     Optional<NetworkAdapters> adapters();
 }

@@ -11,7 +11,7 @@ public interface ProcessGroups {
 
     List<Long> carrying(Set<ProcessMarker> marks);
 
-    /** As {@link #carrying}, but may leave out processes that have left their group. */
+    /** The processes with these marks, like {@link #carrying}, except that it may leave out those that have left their group. */
     List<Long> members(Set<ProcessMarker> marks);
 
     Set<String> values(String name);

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public record ProcessMarker(String name, String value) {
 
-    /** A file name may have 255 bytes. */
+    /** The longest name that is kept readable, because a file name may have only 255 bytes. */
     private static final int LONGEST_READABLE = 160;
 
     /** Checks that the mark cannot be confused with another. */

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** Starts, lists and ends the processes of this machine. Thread-safe. Each start blocks, and may change the builder's command. */
 public interface Processes {
-    /** Those of this machine. */
+    /** The implementation for this machine's operating system. */
     Processes CURRENT = Platform.CURRENT.processes();
 
     /** The command that runs a guard's JVM, for {@link #startGuard} and {@link #startOutside}. */
@@ -18,7 +18,7 @@ public interface Processes {
     /** Starts a guard: ahead of other processes, and out of reach of what is sent to the node's terminal. */
     Process startGuard(ProcessBuilder builder) throws IOException;
 
-    /** The same from a kit-host: outside the groups that the guard is going to kill. */
+    /** Starts a guard from a kit-host: outside the groups that the guard is going to kill. */
     Process startOutside(ProcessBuilder builder) throws IOException;
 
     /** Starts a kit-host with ordinary priority, in the groups of these marks, the outermost first. */
@@ -31,7 +31,7 @@ public interface Processes {
      */
     Process startLeader(ProcessBuilder builder, List<ProcessMarker> marks) throws IOException;
 
-    /** The command by which a plain start does the same, as far as a command can: on Windows it is the given one. */
+    /** A command with which a plain start does what {@link #startLeader} does, as far as a command can: on Windows it is the given one. */
     List<String> leaderCommand(List<String> command, List<ProcessMarker> marks);
 
     /** Whether a program with these variables can be started in the groups of its marks. */
@@ -61,7 +61,7 @@ public interface Processes {
     /** @throws IllegalArgumentException if this system has no such signal */
     Signals.Delivery signal(int pid, Signals.Signal signal);
 
-    /** The same for all processes of the group that a process leads. */
+    /** Sends a signal to all processes of the group that a process leads. */
     Signals.Delivery signalGroup(int leader, Signals.Signal signal);
 
     /** See {@link ProcessTable#all}. */

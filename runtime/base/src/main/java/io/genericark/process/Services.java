@@ -12,7 +12,7 @@ public interface Services {
     /** The system property that tells a process under which name the manager has started it. */
     String OWN_NAME = "ark.service";
 
-    /** That of this machine; empty on Linux. */
+    /** This machine's service manager under Windows; empty on Linux. */
     static Optional<Services> ofMachine() {
         return Platform.CURRENT.services();
     }
@@ -23,7 +23,7 @@ public interface Services {
         STARTING,
         RUNNING,
         STOPPING,
-        /** Also while it is pausing or continuing. */
+        /** The service is paused, or is pausing or continuing. */
         PAUSED
     }
 
@@ -31,7 +31,7 @@ public interface Services {
     enum StartType {
         /** Windows, at boot. */
         AUTOMATIC,
-        /** Whoever asks: an administrator, a dependent service, a trigger or a recovery action. */
+        /** The service starts on request: by an administrator, a dependent service, a trigger or a recovery action. */
         MANUAL,
         /** Nobody. It is the only way to cancel a restart that a recovery action has queued. */
         DISABLED
@@ -46,13 +46,13 @@ public interface Services {
      */
     record Status(State state, long pid, String exit, StartType startType, boolean hasOwnProcess) {}
 
-    /** Empty if there is no service of this name. */
+    /** The status of a service; empty if there is none of this name. */
     Optional<Status> status(String name) throws IOException;
 
     /** Returns when its process has begun. Does nothing unless it is stopped. */
     void start(String name) throws IOException;
 
-    /** Asks it to stop. Does nothing if it is stopped, starting or stopping. */
+    /** Asks a service to stop. Does nothing if it is stopped, starting or stopping. */
     void stop(String name) throws IOException;
 
     /** The services that run and depend on it, in the order in which they can be stopped. */

@@ -12,17 +12,17 @@ public final class Signals {
 
     /** The signals that we, or kits, use; the numbers are those of Linux on x86-64 and arm64. */
     public enum Signal {
-        /** To daemons: reload the configuration. */
+        /** Asks a daemon to reload its configuration. */
         HUP(1),
-        /** As Ctrl-C does. */
+        /** Interrupts, as Ctrl-C does. */
         INT(2),
-        /** To some daemons: exit when all requests are answered. */
+        /** Asks some daemons to exit when all requests are answered. */
         QUIT(3),
         /** Kills at once; cannot be caught. */
         KILL(9),
-        /** What it means is up to the program. */
+        /** The first signal whose meaning is up to the program. */
         USR1(10),
-        /** What it means is up to the program. */
+        /** The second signal whose meaning is up to the program. */
         USR2(12),
         /** Asks to exit. */
         TERM(15),
@@ -30,7 +30,7 @@ public final class Signals {
         CONT(18),
         /** Stops; cannot be caught. */
         STOP(19),
-        /** To some daemons: end the worker processes gracefully. */
+        /** Asks some daemons to end their worker processes gracefully. */
         WINCH(28);
 
         private final int number;

@@ -95,7 +95,7 @@ public record SocketPeer(int pid, int uid) {
                 .findFirst();
     }
 
-    /** The process may have ended, and a process of another user may have its id now. */
+    /** Reads a file of the peer in /proc, unless it has ended and a process of another user has its id now. */
     private Optional<String> read(String file) {
         Path process = Path.of("/proc", Integer.toString(pid));
         try {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * translates. So each process of ark calls {@link #untranslate}, and no other class of the runtime reads such a text.
  */
 public final class SystemErrors {
-    /** In glibc and in musl. */
+    /** The number of the locale category for messages, in glibc and in musl. */
     private static final int LC_MESSAGES = 5;
 
     private SystemErrors() {}

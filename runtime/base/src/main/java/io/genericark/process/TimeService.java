@@ -11,12 +11,12 @@ public final class TimeService {
     /** {@code TIME_ERROR} of adjtimex(2): the clock is not synchronised. */
     private static final int NOT_SYNCHRONISED = 5;
 
-    /** More than {@code struct timex} takes on any system. */
+    /** A buffer size that is larger than {@code struct timex} on any system. */
     private static final int TIMEX_BYTES = 256;
 
     private TimeService() {}
 
-    /** False only if the kernel says so: it may not tell, for example in a container. */
+    /** Whether the clock may be synchronised. False only if the kernel says that it is not: it may not tell, for example in a container. */
     public static boolean mayBeSynchronised() {
         if (Platform.isWindows()) {
             return true;

@@ -71,7 +71,7 @@ class MarkedProcessesTest {
         await().until(() -> MarkedProcesses.find(mark).equals(List.of(parent.pid())));
     }
 
-    /** Its environment is empty for a moment at each of its thousand execs. */
+    /** The process's environment is empty for a moment at each of its thousand execs. */
     @Test
     void aProcessThatReplacesItsProgramAgainAndAgainIsNeverOverlooked() throws IOException {
         Process restless = start("exec sh -c 'i=$1; [ $i -gt 0 ] || exec sleep 600; exec sh -c \"$0\" \"$0\" $((i-1))'"

@@ -32,7 +32,7 @@ sealed interface Answer {
     /** A resource that it was to remove had neither processes nor release steps. */
     record NothingFound(String tag) implements Answer {}
 
-    /** Was scheduled this much later than its timer. */
+    /** The guard was scheduled this much later than its timer. */
     record Late(long millis) implements Answer {}
 
     /** A notice for the operator: what is wrong, why it matters, and what to do next. */

@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 interface Freezer {
     void freeze(ProcessMarker node);
 
-    /** Also undoes what an earlier guard has frozen. */
+    /** Thaws the node's processes, including those that an earlier guard has frozen. */
     void thaw(ProcessMarker node);
 
     /** Writes on a thread of its own: the kernel may hold a write up, and the guard must keep its deadlines. */

@@ -84,7 +84,7 @@ public final class Guard implements AutoCloseable {
         return new ReleaseCommand(GuardCommandLine.of(settings), orders);
     }
 
-    /** As {@link #extendLease(long, long)}, for a lease that was computed just now. */
+    /** Extends the lease like {@link #extendLease(long, long)}, for a lease that was computed just now. */
     public void extendLease(long untilNanos) {
         extendLease(untilNanos, new ClockJump(System::currentTimeMillis, Boottime::nanos).offsetMillis());
     }

@@ -55,10 +55,10 @@ final class GuardLoop {
     private LastWill will = LastWill.NONE;
     private long leaseNanos = NO_LEASE;
     private long heartbeatMillis;
-    /** Of a jump that the node saw first: the lease allows for it already. */
+    /** The size of a clock jump that the node saw first, and that the lease therefore allows for already. */
     private long nodeKnewMillis;
 
-    /** While it is, {@link #leaseNanos} is the end of the wait for a lease. */
+    /** Whether the services are frozen. Meanwhile {@link #leaseNanos} is the end of the wait for a lease. */
     private boolean isFrozen;
     /** The last wake, if there was a lease then: from there on, any delay uses up release time, also one outside the wait. */
     private long wokeNanos = NO_LEASE;
@@ -129,7 +129,10 @@ final class GuardLoop {
         return around.boottimeNanos().getAsLong();
     }
 
-    /** If the machine was paused, its lease has continued by the clocks of the others. */
+    /**
+     * Shortens the lease by a clock jump, or freezes if none remains: if the machine was paused, its lease has run on by
+     * the clocks of the others.
+     */
     private void jumpedOver() {
         long jumpMillis = clockJump.poll().orElse(0);
         long jumpNanos = Math.max(0, jumpMillis - nodeKnewMillis) * 1_000_000;
@@ -154,7 +157,10 @@ final class GuardLoop {
         }
     }
 
-    /** Also before the first lease after a release: a group that was frozen may have outlasted its processes. */
+    /**
+     * Thaws the services if they are frozen, and before the first lease after a release: a frozen group may have outlasted
+     * its processes.
+     */
     private void thaw() {
         if (isFrozen || leaseNanos == NO_LEASE) {
             held.mark().ifPresent(around.freezer()::thaw);
@@ -240,7 +246,10 @@ final class GuardLoop {
         isLeftRunning = false;
     }
 
-    /** The node may hold its resources until its lease is over: other nodes wait for that, whatever the cause. */
+    /**
+     * Begins to release everything. The node may hold its resources until its lease is over: other nodes wait for that,
+     * whatever the cause.
+     */
     private void release(Cause cause) {
         long since = cause == Cause.PIPE_CLOSED && leaseNanos != NO_LEASE ? leaseNanos : now();
         releasing();
@@ -269,7 +278,7 @@ final class GuardLoop {
         }
     }
 
-    /** On a thread of its own: a slow command must not delay the lease check. */
+    /** Removes one resource on a thread of its own, because a slow command must not delay the lease check. */
     private void removeBeside(HeldResources now, String tag) {
         Thread.ofPlatform().daemon().name("remove " + tag).start(() -> {
             Release.Result result = one(now, tag);

@@ -26,7 +26,7 @@ public record GuardSettings(
         Path releaseDirectory,
         long heartbeatMillis,
         Optional<Path> watchdog) {
-    /** Without a watchdog. */
+    /** Creates settings without a watchdog. */
     public GuardSettings(
             String marker,
             LossAction action,

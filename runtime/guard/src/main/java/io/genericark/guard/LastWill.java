@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param datagrams sealed by the node, for each address of each peer
  */
 public record LastWill(long longestCallMillis, Path callsFile, Map<InetSocketAddress, ByteBuffer> datagrams) {
-    /** Nothing is sent. */
+    /** A will that sends nothing. */
     public static final LastWill NONE = new LastWill(0, Path.of("/"), Map.of());
 
     /** Copies the map. */

@@ -29,7 +29,7 @@ final class LineWriter {
         this.thread = Thread.ofPlatform().daemon().name(threadName).start(this::writeAll);
     }
 
-    /** False when the line was not taken: too many are waiting, or the sink is broken. */
+    /** Queues a line. Returns false if it was not taken: too many are waiting, or the sink is broken. */
     boolean offer(String line) {
         unwritten.incrementAndGet();
         boolean taken = !broken && lines.offer(line);

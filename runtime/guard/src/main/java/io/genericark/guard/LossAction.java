@@ -4,9 +4,6 @@ package io.genericark.guard;
 public enum LossAction {
     /** The guard kills all marked processes and runs the release steps, at once. */
     KILL,
-    /**
-     * As {@link #KILL}, then the machine is rebooted when the lease ran out, or when something was left whatever the
-     * cause.
-     */
+    /** Acts like {@link #KILL}, and then reboots the machine if the lease ran out, or if something was left whatever the cause. */
     REBOOT
 }

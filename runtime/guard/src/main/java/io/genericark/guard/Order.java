@@ -12,7 +12,7 @@ sealed interface Order {
      */
     record Lease(long untilNanos, long clockOffsetMillis) implements Order {}
 
-    /** From the guard's own threads: something has happened that the loop should see now. */
+    /** Wakes the loop. The guard's own threads send it when something has happened that the loop should see now. */
     record Wake() implements Order {}
 
     /** A jump of the clock has ended the lease: freeze the services until the next one. */

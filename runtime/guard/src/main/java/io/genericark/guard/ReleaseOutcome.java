@@ -15,7 +15,7 @@ public sealed interface ReleaseOutcome {
             leftovers = List.copyOf(leftovers);
         }
 
-        /** All of it in one line, for people. */
+        /** All leftovers in one line, for people. */
         public String what() {
             return leftovers.stream().map(FailedRelease::sentence).collect(Collectors.joining("; "));
         }

@@ -20,7 +20,7 @@ public record ReleaseReport(Cause cause, long number, ReleaseOutcome outcome, lo
             this.words = words;
         }
 
-        /** For the operator. */
+        /** The text for the operator. */
         public String words() {
             return words;
         }

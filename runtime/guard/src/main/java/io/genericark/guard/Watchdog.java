@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://docs.kernel.org/watchdog/watchdog-api.html">The Linux Watchdog driver API</a>
  */
 final class Watchdog {
-    /** No watchdog is configured. */
+    /** Stands in when no watchdog is configured. */
     static final Watchdog NONE = new Watchdog(null);
 
     private static final long EVERY_NANOS = 250_000_000;

@@ -20,7 +20,7 @@ final class WillSender {
         this.log = log;
     }
 
-    /** True when nothing is left to send; otherwise call it again later. */
+    /** Sends the will once the last call in flight is over. Returns true when nothing is left to send; otherwise call it again later. */
     boolean sendWhenDue(LastWill will, long now) {
         if (will.datagrams().isEmpty()) {
             return true;

@@ -24,13 +24,13 @@ public final class CallsInFlight {
         endNanos = earlierEndNanos;
     }
 
-    /** Before an action that may change something. It counts as running even if this fails. */
+    /** Records the start of an action that may change something. It counts as running even if this method fails. */
     public synchronized void begin() throws IOException {
         running++;
         Files.deleteIfExists(file);
     }
 
-    /** After such an action; {@code untilNanos} is when the last of its calls is over. */
+    /** Records the end of an action that may change something; {@code untilNanos} is when the last of its calls is over. */
     public synchronized void end(long untilNanos) throws IOException {
         endNanos = Math.max(endNanos, untilNanos);
         if (--running == 0) {

@@ -8,7 +8,7 @@ package io.genericark.release;
 public record FailedRelease(String tag, String why) {
     public static final String OF_THE_NODE = "";
 
-    /** For people. */
+    /** The failure as a sentence for people. */
     public String sentence() {
         return tag.isEmpty() ? why : tag + ": " + why;
     }

@@ -73,7 +73,7 @@ public final class HeldFiles {
         return files.parse(held);
     }
 
-    /** All steps. If the disk does not answer in this time, those of the last refresh. */
+    /** Reads all release steps. If the disk does not answer in this time, returns those of the last refresh. */
     Found steps(Duration atMost) {
         CompletableFuture<String> problem = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("release-files").start(() -> problem.complete(problemOfRefresh()));

@@ -69,7 +69,7 @@ final class ProcessKiller {
         return left;
     }
 
-    /** Kills them, and returns what is left. */
+    /** Kills the marked processes, and returns what is left. */
     Killed end(Set<ProcessMarker> marks, Duration within) {
         return await(begin(marks, within), within.plusMillis(PATIENCE_MILLIS));
     }

@@ -188,7 +188,7 @@ public final class ReleaseFiles {
         FileAccess.CURRENT.createDirectories(directory, "rwx------");
     }
 
-    /** Steps and scripts may hold secrets. */
+    /** Writes a temporary file that only this user can read, because steps and scripts may hold secrets. */
     private Path whole(String name, byte[] content) throws IOException {
         create();
         Path whole = Files.createTempFile(directory, name, ".new"); // mode 0600

@@ -69,7 +69,7 @@ public final class ServiceRelease {
         }
     }
 
-    /** A failure must not keep the service from being killed. */
+    /** Disables the service, and returns a failure instead of throwing it: that must not keep the service from being killed. */
     private static Optional<String> disable(Services services, String name) {
         try {
             services.setStartType(name, Services.StartType.DISABLED);

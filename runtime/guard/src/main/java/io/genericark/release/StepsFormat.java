@@ -32,7 +32,7 @@ final class StepsFormat {
     }
 
     /**
-     * Also reads the list of commands alone, as 0.1.0 wrote it.
+     * Parses release steps, also as the bare list of commands that 0.1.0 wrote.
      *
      * @throws IllegalArgumentException when the content is damaged
      */

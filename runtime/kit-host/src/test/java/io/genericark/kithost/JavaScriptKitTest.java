@@ -164,7 +164,7 @@ class JavaScriptKitTest {
         assertThat(host.answer(queued).outcome()).isEqualTo(Outcome.CANCELLED);
     }
 
-    /** One that never ends by itself, and has begun. */
+    /** Starts a preflight that never ends by itself, and waits until it has begun. */
     private long preflight(String tag) {
         long id = host.start("examined.js", PREFLIGHT, tag, Map.of(), 0, 90_000);
         await().atMost(Duration.ofMinutes(1))

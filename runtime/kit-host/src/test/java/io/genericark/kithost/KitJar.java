@@ -62,7 +62,7 @@ public final class KitJar {
         }
     }
 
-    /** Not a jar at all. */
+    /** Writes a file that is not a jar at all. */
     static void garbage(Path jar) throws IOException {
         Files.createDirectories(jar.resolveSibling("."));
         Files.write(jar, "no jar".getBytes(StandardCharsets.UTF_8));

@@ -32,7 +32,7 @@ record ScriptFiles(Path directory) {
         return restoring(kit, OK).executable(kit, "quickCheck", quickCheck);
     }
 
-    /** Any file. */
+    /** Writes a file of any kind into the scripts directory. */
     Path file(String name, String content) {
         Path file = directory.resolve("scripts").resolve(name);
         try {

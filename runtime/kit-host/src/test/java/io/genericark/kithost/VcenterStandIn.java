@@ -42,7 +42,7 @@ final class VcenterStandIn implements AutoCloseable {
         }
     }
 
-    /** By their ids. */
+    /** The simulated machines, by their ids. */
     final Map<String, Machine> machines = new ConcurrentHashMap<>();
 
     /** Answers that replace the usual ones, by method and path. The request then has no effect. */

@@ -84,7 +84,7 @@ public final class IcmpEcho {
         NO_SUCH_INTERFACE,
         /** This process may open neither kind of socket. */
         NO_PRIVILEGE,
-        /** By a rule of this machine, or because it is a broadcast address. */
+        /** A rule of this machine forbids the packet, or the address is a broadcast address. */
         FORBIDDEN,
         /** Any other error of this machine, such as too many open files. */
         FAILED

@@ -78,7 +78,7 @@ public final class NodePriority {
                 Objects.requireNonNull(SELF.resolve("task").toFile().list(), "/proc/self/task cannot be listed"));
     }
 
-    /** False if the thread has ended, too. */
+    /** Sets a thread's priority. Returns false if that fails, also because the thread has ended. */
     private static boolean renice(int thread) {
         try (Arena arena = Arena.ofConfined()) {
             return (int) Calls.SETPRIORITY.invokeExact(arena.allocate(Libc.CALL_STATE), PRIO_PROCESS, thread, NICE)

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** By pidfd_open(2) and poll(2). {@link ProcessHandle#onExit} would ask at intervals of up to five seconds. Needs Linux 5.3. */
+/**
+ * Watches for the exit of processes by pidfd_open(2) and poll(2). {@link ProcessHandle#onExit} would ask at intervals of up
+ * to five seconds. Needs Linux 5.3.
+ */
 final class PidDescriptors<K> implements ProcessExits<K> {
     private static final long SYS_PIDFD_OPEN = 434;
     private static final int EFD_CLOEXEC = 0x80000;

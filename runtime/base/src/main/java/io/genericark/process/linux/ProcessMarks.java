@@ -186,7 +186,10 @@ final class ProcessMarks {
         }
     }
 
-    /** By one read(2), so that an execve in between cannot cut it short; not through a channel, which an interrupt closes. */
+    /**
+     * Reads an environment with one read(2), so that an execve in between cannot cut it short; not through a channel, which
+     * an interrupt closes.
+     */
     private static byte[] readAtOnce(Path environ) throws IOException {
         for (int size = 1 << 13; ; size *= 4) {
             byte[] buffer = new byte[size];

@@ -21,7 +21,7 @@ public final class SystemdTimeSpan {
 
     private SystemdTimeSpan() {}
 
-    /** Empty for months, years and {@code infinity}. */
+    /** Parses a time span of systemd; empty for months, years and {@code infinity}. */
     public static Optional<Duration> parse(String text) {
         Duration sum = Duration.ZERO;
         for (String part : text.split(" ", -1)) {

@@ -38,12 +38,12 @@ record AccessList(String owner, List<String> allowed) {
         return new AccessList(owner.find() ? String.valueOf(owner.group(1)) : EVERYONE, allowed);
     }
 
-    /** Whether it belongs to an administrator or to this user. */
+    /** Whether the owner is an administrator or this user. */
     boolean isOurs(String user) {
         return owner.equals(user) || ADMINISTRATORS.contains(owner);
     }
 
-    /** Those who have a right to it, or to what is created in it, and are neither administrators, its owner nor this user. */
+    /** The accounts that have a right to the file, or to what is created in it, and are neither administrators, its owner nor this user. */
     List<String> strangers(String user) {
         return allowed.stream()
                 .filter(each -> !each.equals(user) && !each.equals(owner))

@@ -27,7 +27,7 @@ final class CommandLines {
         return program.matches("(?i).*\\.(cmd|bat)");
     }
 
-    /** For a program of either kind that is to get these variables. */
+    /** The command line for a program or a batch file that is to get these variables. */
     static String of(List<String> argv, Map<String, String> variables) throws IOException {
         if (!isBatchFile(argv.getFirst())) {
             return ofProgram(argv);
@@ -36,7 +36,7 @@ final class CommandLines {
         return ofBatchFile(argv);
     }
 
-    /** For a program that follows Microsoft's C library, where backslashes are special only before a quote. */
+    /** The command line for a program that follows Microsoft's C library, where backslashes are special only before a quote. */
     static String ofProgram(List<String> argv) throws IOException {
         var line = new StringJoiner(" ");
         for (String argument : argv) {

@@ -34,7 +34,7 @@ final class Handle implements AutoCloseable {
         return new Handle(value);
     }
 
-    /** Only for an owner that keeps this open meanwhile. */
+    /** The raw handle. Only an owner that keeps this object open meanwhile may use it. */
     long value() {
         return value;
     }

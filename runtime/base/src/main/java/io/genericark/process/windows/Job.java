@@ -50,7 +50,7 @@ final class Job implements AutoCloseable {
         }
     }
 
-    /** Empty if there is no job of this name. */
+    /** Opens a named job; empty if there is none. */
     static Optional<Job> open(String name) throws IOException {
         try (var win = new Win32()) {
             long handle = win.callForHandle("OpenJobObjectW", JOB_OBJECT_ALL_ACCESS, 0, name);
@@ -85,7 +85,10 @@ final class Job implements AutoCloseable {
         });
     }
 
-    /** For the creation of a process, while the caller keeps this open. This job is inside the other jobs of that process from then on. */
+    /**
+     * The raw handle, for creating a process while the caller keeps this open. This job is inside the other jobs of that
+     * process from then on.
+     */
     long handle() {
         return job.value();
     }

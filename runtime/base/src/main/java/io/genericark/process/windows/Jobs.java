@@ -44,7 +44,7 @@ final class Jobs implements ProcessGroups {
 
     private Jobs() {}
 
-    /** Of the innermost job. The mark of an action is unique on the machine; a tag is only on its node. */
+    /** The name of the innermost job for these marks. The mark of an action is unique on the machine; a tag is unique only on its node. */
     private static String name(Collection<ProcessMarker> marks) {
         Map<String, String> values = new HashMap<>();
         marks.forEach(mark -> values.put(mark.name(), mark.value()));
@@ -136,7 +136,7 @@ final class Jobs implements ProcessGroups {
         return carrying(marks);
     }
 
-    /** Jobs cannot be listed. Nothing outlasts the node whose mark it has, except for the moment of a release. */
+    /** Returns nothing, because jobs cannot be listed. Nothing outlasts the node whose mark it has, except for the moment of a release. */
     @Override
     public Set<String> values(String name) {
         return Set.of();

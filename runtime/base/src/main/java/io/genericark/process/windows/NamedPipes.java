@@ -15,7 +15,7 @@ final class NamedPipes implements LocalSockets {
     private static final int PIPE_ACCESS_DUPLEX = 3;
     private static final int FILE_FLAG_OVERLAPPED = 0x40000000;
     private static final int FILE_FLAG_FIRST_PIPE_INSTANCE = 0x80000;
-    /** Otherwise a stream of bytes that blocks. */
+    /** The pipe mode that rejects remote clients. Its other bits are 0, which means a blocking stream of bytes. */
     private static final int PIPE_REJECT_REMOTE_CLIENTS = 8;
 
     private static final int PIPE_UNLIMITED_INSTANCES = 255;
@@ -100,7 +100,7 @@ final class NamedPipes implements LocalSockets {
         return "net localgroup \"" + group + "\" /add";
     }
 
-    /** Always has an instance of the pipe, so that no other process can take its name. */
+    /** Listens on a named pipe. It always holds an instance of the pipe, so that no other process can take its name. */
     private static final class Server implements Listener {
         private final Path socket;
         private final String descriptor;

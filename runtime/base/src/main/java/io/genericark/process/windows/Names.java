@@ -27,7 +27,7 @@ final class Names {
                                         found.group().charAt(0)));
     }
 
-    /** For a kernel object, whose name is short and has no backslash. */
+    /** A digest of a text for the name of a kernel object, which must be short and have no backslash. */
     static String digest(String text) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));

@@ -51,7 +51,7 @@ final class PipeChannel extends AbstractInterruptibleChannel implements ByteChan
         this.pipe = pipe;
     }
 
-    /** Also returns for a client that has left again; its first read says so. */
+    /** Waits for a client. It also returns for one that has left again; the first read says so. */
     void awaitClient() throws IOException {
         int error = blocking(
                         (win, handle) -> await(win, overlapped -> win.call("ConnectNamedPipe", handle, overlapped)))
@@ -144,7 +144,7 @@ final class PipeChannel extends AbstractInterruptibleChannel implements ByteChan
         }
     }
 
-    /** Without {@code DisconnectNamedPipe}, which would discard what the other end has not read yet. */
+    /** Closes the pipe without {@code DisconnectNamedPipe}, which would discard what the other end has not read yet. */
     @Override
     protected void implCloseChannel() throws IOException {
         synchronized (starting) {

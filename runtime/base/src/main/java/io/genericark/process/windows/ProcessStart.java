@@ -63,7 +63,7 @@ final class ProcessStart implements AutoCloseable {
         }
     }
 
-    /** A name is searched in {@code PATH} only, never in the working directory. */
+    /** Finds a program. A bare name is searched in {@code PATH} only, never in the working directory. */
     static Optional<Path> find(String program, Path directory, String path) {
         boolean isName = !program.contains("\\") && !program.contains("/");
         return (isName ? Arrays.stream(path.split(";", -1)) : Stream.of("."))

@@ -156,7 +156,7 @@ final class Security {
         return attributes;
     }
 
-    /** It is self-relative, so it can be copied. */
+    /** Converts SDDL to a security descriptor, which is self-relative and so can be copied. */
     private static MemorySegment descriptor(Win32 win, String sddl) throws IOException {
         var pointer = win.allocate(Long.BYTES);
         var size = win.dword(0);

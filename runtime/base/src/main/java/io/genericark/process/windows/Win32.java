@@ -157,7 +157,7 @@ final class Win32 implements AutoCloseable {
         return text.toString();
     }
 
-    /** The same for a string that the system has allocated for the caller; frees it. */
+    /** Reads a string that the system has allocated for the caller, and frees it. */
     String takeText(MemorySegment pointer) {
         String text = textAt(pointer, 0);
         free(pointer);

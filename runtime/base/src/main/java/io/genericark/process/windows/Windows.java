@@ -120,7 +120,7 @@ public final class Windows implements Platform {
         return Path.of(variable("SystemRoot", "C:\\Windows"), "System32");
     }
 
-    /** Only {@code getenv} with a name ignores its case. */
+    /** An environment variable. It is looked up by name, because only that form of {@code getenv} ignores the case. */
     private static String variable(String name, String otherwise) {
         return Objects.requireNonNullElse(System.getenv(name), otherwise);
     }

@@ -26,7 +26,7 @@ final class WindowsFiles implements FileAccess {
     /** The endings of programs, in the order in which they are tried. */
     static final List<String> PROGRAMS = List.of(".exe", ".com", ".cmd", ".bat");
 
-    /** Windows does not start these. They are found all the same, so that they are refused and not overlooked. */
+    /** The extensions of scripts that Windows does not start. They are found all the same, so that they are refused and not overlooked. */
     private static final List<String> OTHER_SCRIPTS = List.of(".ps1", ".vbs", ".pl", ".ksh", ".sh");
 
     private static final int CREATE_NEW = 1;
@@ -37,7 +37,7 @@ final class WindowsFiles implements FileAccess {
     private static final int ERROR_SHARING_VIOLATION = 32;
     private static final Duration BUSY_AT_MOST = Duration.ofSeconds(2);
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(5);
-    /** In a mode, after the owner's three letters. */
+    /** The position of the group's letters in a mode, after the owner's three. */
     private static final int GROUP = 3;
 
     /** The form that has no limit of 260 characters. */
@@ -110,7 +110,10 @@ final class WindowsFiles implements FileAccess {
         }
     }
 
-    /** An owner can always change the access list, and any user may create directories in {@code C:\} and {@code ProgramData}. */
+    /**
+     * Makes a path private if the mode says so, and refuses one that another user owns: an owner can always change the
+     * access list, and any user may create directories in {@code C:\} and {@code ProgramData}.
+     */
     @Override
     public void setMode(Path path, String mode) throws IOException {
         if (!isPrivate(mode)) {
@@ -142,7 +145,7 @@ final class WindowsFiles implements FileAccess {
         Security.setDacl(to, Security.descriptorOf(from));
     }
 
-    /** No program runs as another user. */
+    /** Does nothing, because on Windows no program of a kit runs as another user. */
     @Override
     public void shareLike(Path original, Path copy) {}
 
@@ -186,7 +189,7 @@ final class WindowsFiles implements FileAccess {
         }
     }
 
-    /** A deleted file may keep its name until the last process has closed it. */
+    /** Renames a file before it deletes it, because a deleted file may keep its name until the last process has closed it. */
     @Override
     public void unlink(Path file) throws IOException {
         Path aside = file.resolveSibling(".deleted-" + UUID.randomUUID());

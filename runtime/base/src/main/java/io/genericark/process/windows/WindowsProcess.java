@@ -28,7 +28,7 @@ final class WindowsProcess extends Process {
     private final InputStream err;
     private final CompletableFuture<Integer> exit = new CompletableFuture<>();
 
-    /** For a process that is still suspended, with this process's ends of its pipes. */
+    /** Wraps a process that is still suspended, with this process's ends of its pipes. */
     WindowsProcess(Handle process, long pid, Optional<Handle> in, Optional<Handle> out, Optional<Handle> err)
             throws IOException {
         this.process = process;

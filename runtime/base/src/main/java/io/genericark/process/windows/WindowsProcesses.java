@@ -24,7 +24,7 @@ final class WindowsProcesses implements Processes {
     private static final int HIGH_PRIORITY_CLASS = 0x80;
     private static final int BELOW_NORMAL_PRIORITY_CLASS = 0x4000;
     private static final int PROCESS_TERMINATE = 1;
-    /** With a console of its own, which Ctrl-C and a closed window do not reach. */
+    /** The flags that give a process a console of its own, which Ctrl-C and a closed window do not reach. */
     private static final int DETACHED = ProcessStart.CREATE_NO_WINDOW | ProcessStart.CREATE_NEW_PROCESS_GROUP;
 
     /** The job that stands for a process group, as long as its leader runs. */
@@ -46,14 +46,17 @@ final class WindowsProcesses implements Processes {
                 builder, DETACHED | HIGH_PRIORITY_CLASS | ProcessStart.CREATE_BREAKAWAY_FROM_JOB, List.of());
     }
 
-    /** In the node's job itself: the jobs of resources are inside that one, whichever kit-host has made them. */
+    /** Starts a kit-host in the node's job itself: the jobs of resources are inside that one, whichever kit-host has made them. */
     @Override
     public Process startHost(ProcessBuilder builder, List<ProcessMarker> marks) throws IOException {
         return ProcessStart.start(
                 builder, DETACHED | NORMAL_PRIORITY_CLASS, Jobs.OF_THIS_PROCESS.make(marks.subList(0, 1)));
     }
 
-    /** It shares this process's console, so that no {@code conhost.exe} counts as a process of its resource. */
+    /**
+     * Starts the leader of a group. It shares this process's console, so that no {@code conhost.exe} counts as a process of
+     * its resource.
+     */
     @Override
     public Process startLeader(ProcessBuilder builder, List<ProcessMarker> marks) throws IOException {
         JavaOptions.show(builder.environment());
@@ -97,7 +100,7 @@ final class WindowsProcesses implements Processes {
         return ProcessStart.start(builder, DETACHED | BELOW_NORMAL_PRIORITY_CLASS, List.of());
     }
 
-    /** Children do not inherit this class. */
+    /** Puts this process into the high priority class, which its children do not inherit. */
     @Override
     public boolean raisePriority() throws IOException {
         try (var win = new Win32()) {
@@ -189,7 +192,7 @@ final class WindowsProcesses implements Processes {
         return Map.of();
     }
 
-    /** All of them: Windows does not tell which are open. */
+    /** Returns all files of the directory, because Windows does not tell which are open. */
     @Override
     public List<Path> openOutputs(Path directory, ProcessMarker mark) {
         File[] files = directory.toFile().listFiles();

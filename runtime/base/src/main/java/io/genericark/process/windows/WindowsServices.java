@@ -79,7 +79,7 @@ final class WindowsServices implements Services {
 
     private static final Duration RESTART_AFTER = Duration.ofSeconds(2);
 
-    /** The default is 10 seconds, too short to move services. */
+    /** The time that the service gets before a shutdown. The default of 10 seconds is too short to move services. */
     private static final Duration BEFORE_SHUTDOWN = Duration.ofMinutes(5);
 
     /** A handle of the manager or of a service, which {@code CloseHandle} does not take. */
@@ -101,7 +101,7 @@ final class WindowsServices implements Services {
         return Open.of(win.callForHandle("OpenSCManagerW", 0, 0, access), win, "cannot open the service manager");
     }
 
-    /** Empty if there is no such service. */
+    /** Opens a service and applies {@code use} to it; empty if there is no such service. */
     private static <T> Optional<T> find(String name, int access, Handle.Use<T> use) throws IOException {
         try (var win = new Win32();
                 var manager = manager(win, SC_MANAGER_CONNECT)) {
@@ -288,7 +288,7 @@ final class WindowsServices implements Services {
         }
     }
 
-    /** The last action is repeated for all later failures. */
+    /** The failure actions that always restart the service. One is enough: the last action is repeated for all later failures. */
     private static MemorySegment restartAlways(Win32 win) {
         var restart = win.allocate(2L * Integer.BYTES);
         restart.setAtIndex(JAVA_INT, 0, SC_ACTION_RESTART);

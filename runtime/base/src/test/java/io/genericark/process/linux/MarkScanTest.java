@@ -142,7 +142,7 @@ class MarkScanTest {
             System.out.println("groups: " + ControlGroups.areUsable() + ", left: " + left);
         }
 
-        /** Until it has become the program. */
+        /** Waits until the process has executed the program. */
         private static void await(Process service) {
             while (ProcessTable.read(service.pid())
                     .filter(entry -> entry.name().equals("able"))

@@ -34,17 +34,17 @@ record AdapterRun(KitContext ctx, KitAction action, ActionProcesses processes) {
         return run(argv, environment, ctx.timeLeft());
     }
 
-    /** The same with a shorter timeout, which leaves time for further programs. */
+    /** Runs a program with a shorter timeout, which leaves time for further programs. */
     ChildResult run(List<String> argv, Map<String, String> environment, Duration timeout) throws KitException {
         return run(argv, environment, "", timeout, processes::run);
     }
 
-    /** The same for a program whose output belongs in the log. */
+    /** Runs a program with this timeout, and writes its output to the log. */
     ChildResult runLogged(List<String> argv, Map<String, String> environment, Duration timeout) throws KitException {
         return run(argv, environment, "", timeout, processes::runLogged);
     }
 
-    /** The same for a program that reads its standard input. */
+    /** Runs a program with this timeout and this standard input. */
     ChildResult runWithInput(List<String> argv, String input, Duration timeout) throws KitException {
         return run(argv, Map.of(), input, timeout, processes::run);
     }

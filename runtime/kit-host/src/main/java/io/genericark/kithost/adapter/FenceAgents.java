@@ -131,7 +131,7 @@ final class FenceAgents {
         }
     }
 
-    /** Empty if none is installed. No agent is asked, so the list has some that {@link #find} refuses. */
+    /** The installed fence agents; empty if there are none. No agent is asked, so the list has some that {@link #find} refuses. */
     Optional<KitFamily> family() {
         List<String> names = directories.stream()
                 .flatMap(directory -> namesIn(directory).stream())

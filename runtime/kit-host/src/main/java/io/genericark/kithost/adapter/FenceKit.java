@@ -116,7 +116,10 @@ final class FenceKit extends AdapterKit implements Fencing {
         });
     }
 
-    /** This machine runs, so one that is off is another. No answer means nothing: many machines cannot reach their own management board. */
+    /**
+     * Asks the agent about this node's own machine, which runs: if it is reported off, the settings name another one. No
+     * answer means nothing: many machines cannot reach their own management board.
+     */
     private List<Finding> checkOwn(FenceRun agent, KitContext ctx) throws KitException {
         try {
             if (agent.statusOfKnownMachine() == Power.OFF) {
@@ -145,7 +148,7 @@ final class FenceKit extends AdapterKit implements Fencing {
         return findings;
     }
 
-    /** Only "on" proves that the device knows the machine. */
+    /** Asks for the power state of the target. Only "on" proves that the device knows the machine. */
     private Finding power(FenceRun agent, KitContext ctx) throws KitException {
         String what = String.valueOf(program.getFileName());
         return agent.statusOfKnownMachine() == Power.ON

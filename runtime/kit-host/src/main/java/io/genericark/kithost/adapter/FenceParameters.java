@@ -36,7 +36,7 @@ record FenceParameters(
 
     private static final String MISSING_AS_OFF = "missing_as_off";
 
-    /** They choose the action, or make the agent print a text and exit with 0 instead. */
+    /** The parameters that choose the action, or make the agent print a text and exit with 0 instead. */
     private static final Set<String> ACTIONS = Set.of("action", "option", "help", "usage", "version");
 
     private static final Pattern LINE_BREAK = Pattern.compile("\\R|\\x00");
@@ -45,7 +45,7 @@ record FenceParameters(
             .distinct()
             .toList();
 
-    /** All other parameters are the agent's. */
+    /** The kit's own parameters; all others are the agent's. */
     static final AgentParameters OWN = new AgentParameters(Set.of(TIMEOUT, START_AGAIN));
 
     FenceParameters {
@@ -171,7 +171,7 @@ record FenceParameters(
         return given.keySet().stream().anyMatch(FenceParameters::isMissingAsOff);
     }
 
-    /** The same parameters, with which an unknown machine is an error. */
+    /** A copy without {@code missing_as_off}, so that an unknown machine is an error. */
     FenceParameters withoutMissingAsOff() {
         Map<String, String> fewer = new TreeMap<>(given);
         fewer.keySet().removeIf(FenceParameters::isMissingAsOff);

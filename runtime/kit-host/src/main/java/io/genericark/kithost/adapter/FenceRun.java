@@ -39,7 +39,7 @@ record FenceRun(String kit, Path program, FenceParameters parameters, AdapterRun
         throw failed("status", result);
     }
 
-    /** The same, but {@code missing_as_off} does not hide that the device lacks the machine. */
+    /** Asks for the power state without {@code missing_as_off}, which would hide that the device lacks the machine. */
     Power statusOfKnownMachine() throws KitException {
         return new FenceRun(kit, program, parameters.withoutMissingAsOff(), run).status();
     }

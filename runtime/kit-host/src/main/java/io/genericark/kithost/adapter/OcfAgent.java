@@ -23,7 +23,10 @@ record OcfAgent(String provider, String type, Path program, AdapterSettings sett
     private static final String API_MAJOR = "1";
     private static final String API_MINOR = "1";
 
-    /** No other instance can have taken over, so pgsql removes its lock file. Pacemaker writes an empty list as a space. */
+    /**
+     * Tells the agent that no other instance can have taken over, so that pgsql removes its lock file. Pacemaker writes an
+     * empty list as a space.
+     */
     private static final Map<String, String> NONE_UNPROMOTED =
             Map.of("OCF_RESKEY_CRM_meta_notify_unpromoted_uname", " ", "OCF_RESKEY_CRM_meta_notify_slave_uname", " ");
 

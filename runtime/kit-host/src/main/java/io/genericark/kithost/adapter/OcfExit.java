@@ -23,7 +23,7 @@ enum OcfExit {
     FAILED_PROMOTED(9, "failed in its promoted role", ""),
     DEGRADED(190, "is degraded", ""),
     DEGRADED_PROMOTED(191, "is degraded", ""),
-    /** It could not be started, or was killed by a signal; codes as in a shell. */
+    /** The agent could not be started, or was killed by a signal; the exit codes are as in a shell. */
     DID_NOT_RUN(-1, "could not be started or was killed", "run the agent by hand to see the error"),
     /** A code without a defined meaning. */
     OTHER(-2, "failed", "");
@@ -62,17 +62,17 @@ enum OcfExit {
         };
     }
 
-    /** Whether it runs, and not in the promoted role. */
+    /** Whether the resource runs, and not in the promoted role. */
     boolean runsUnpromoted() {
         return this == SUCCESS || this == DEGRADED;
     }
 
-    /** Whether it runs in the promoted role. */
+    /** Whether the resource runs in the promoted role. */
     boolean runsPromoted() {
         return this == RUNNING_PROMOTED || this == DEGRADED_PROMOTED;
     }
 
-    /** Whether it has failed, and was not stopped cleanly. */
+    /** Whether the resource has failed, and was not stopped cleanly. */
     boolean hasFailed() {
         return this == ERR_GENERIC || this == FAILED_PROMOTED || this == OTHER;
     }
@@ -127,7 +127,7 @@ enum OcfExit {
         return failure(exit.refuses() ? KitException.Kind.DENIED : ended, agent, action, result);
     }
 
-    /** The same, with a given kind. */
+    /** The exception for a failed action, with the given kind in place of the one that the exit code implies. */
     static KitException failure(KitException.Kind kind, String agent, String action, ChildResult result) {
         OcfExit exit = of(result.exitCode());
         return new KitException(kind, action + " failed", exit.sentence(agent, result), exit.next);

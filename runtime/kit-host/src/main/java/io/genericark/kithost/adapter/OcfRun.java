@@ -91,7 +91,7 @@ record OcfRun(OcfAgent agent, OcfMetaData metaData, AdapterRun run) {
         return result.ending() == ChildResult.Ending.EXITED ? OcfExit.of(result.exitCode()) : OcfExit.DID_NOT_RUN;
     }
 
-    /** The same with all that the agent has said. */
+    /** Probes the resource, and returns the result with all that the agent has printed. */
     ChildResult probeResult() throws KitException {
         return monitor(0, Duration.ZERO, ctx().timeLeft());
     }

@@ -102,7 +102,7 @@ record Promotion(OcfRun calls) {
         return POSITIVE.matcher(score).matches();
     }
 
-    /** Empty if the agent has set none. */
+    /** The promotion score that the agent has set; empty if it has set none. */
     private String score() throws KitException {
         try {
             return Files.readString(attributes().resolve("score")).strip();

@@ -86,7 +86,7 @@ final class ServiceKit extends AdapterKit implements Preflight, StandbyCheck {
         ctx.letGo(new LetGoStep(ServiceRelease.step(name)));
     }
 
-    /** The service may be installed later, so only a shared process is refused. */
+    /** The kit's descriptor. A service in a shared process is refused; a missing one is not, because it may be installed later. */
     @Override
     KitDescriptor describe() throws KitException {
         Optional<Status> status = status(name);

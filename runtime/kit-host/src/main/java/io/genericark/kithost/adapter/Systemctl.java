@@ -23,7 +23,7 @@ record Systemctl(String program, AdapterRun run) {
     /** Exists where systemd runs: sd_booted(3). */
     static final Path BOOTED = Path.of("/run/systemd/system");
 
-    /** Runs it to its end, with or without success. */
+    /** Runs systemctl to its end, with or without success. */
     ChildResult call(String verb, List<String> words) throws KitException {
         List<String> argv = new ArrayList<>(List.of(program, verb));
         argv.addAll(words);
@@ -104,7 +104,7 @@ record Systemctl(String program, AdapterRun run) {
                 "run the node on a machine with systemd, as a user who may manage units, or set ark.kits.systemctl");
     }
 
-    /** What it wrote to standard error, as ": text"; empty when nothing. */
+    /** What a command wrote to standard error, as ": text"; empty if it wrote nothing. */
     static String said(ChildResult result) {
         String lines = FailureReason.lastLines(result.err());
         return lines.isEmpty() ? "" : ": " + lines;

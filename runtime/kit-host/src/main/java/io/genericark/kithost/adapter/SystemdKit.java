@@ -104,7 +104,7 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
         return "";
     }
 
-    /** With the unit's own timeouts. */
+    /** The kit's descriptor, with the unit's own timeouts. */
     @Override
     KitDescriptor describe() throws InterruptedException {
         return UnitTimeouts.ask(settings.systemctl(), unit, children).applyTo(descriptor());
@@ -137,7 +137,10 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
         return new Systemctl(settings.systemctl(), run);
     }
 
-    /** A start would wait until systemd's own restart is due, and change nothing in a unit that systemd calls active. */
+    /**
+     * Starts the unit, or restarts it where a start would wait for systemd's own restart, or change nothing because systemd
+     * calls the unit active.
+     */
     @Override
     void restore(AdapterRun run) throws KitException {
         bringUp(run, before -> before.isRestarting() || history.isDeserted(before) ? "restart" : "start");
@@ -261,7 +264,7 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
         });
     }
 
-    /** Also warns of a stopped unit that something other than the cluster would start. */
+    /** Reports a unit that runs on this standby, and warns of a stopped one that something other than the cluster would start. */
     @Override
     public List<Preflight.Finding> standbyCheck(KitContext ctx) throws KitException {
         return during(KitAction.STANDBY_CHECK, ctx, run -> {
@@ -312,7 +315,7 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
      */
     private record LoadProblem(String why, String next) {
 
-        /** Empty when it can be started. */
+        /** Why systemd cannot load the unit; empty when it can be started. */
         static Optional<LoadProblem> of(String unit, UnitState state) {
             return switch (state.load()) {
                 case "loaded", "merged" -> Optional.empty();

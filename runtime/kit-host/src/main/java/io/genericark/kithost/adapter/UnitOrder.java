@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param directory systemd's directory for such files; empty when the node is not the system's {@code ark.service}
  */
 record UnitOrder(Optional<Path> directory) {
-    /** Also in {@code unit.sh}. */
+    /** The name of the drop-in file; {@code unit.sh} names the same one. */
     private static final String FILE = "50-ark.conf";
 
     private static final String TEXT = """
@@ -78,7 +78,7 @@ record UnitOrder(Optional<Path> directory) {
         }
     }
 
-    /** Its parts stop with it, so they are ordered, too. */
+    /** The drop-in files of a unit and of its parts, which stop with it and so are ordered too. */
     private List<Path> files(UnitState state) {
         return directory.stream()
                 .flatMap(units -> Stream.concat(Stream.of(state.id()), state.parts().stream())

@@ -63,12 +63,15 @@ final class UnitStarters {
         return names.isEmpty() ? List.of() : systemctl.show(names);
     }
 
-    /** Static and generated units are not enabled, but a target wants them all the same. */
+    /** Whether systemd starts the unit at boot. Static and generated units are not enabled, but a target may want them all the same. */
     private static boolean startsAtBoot(UnitState unit) {
         return unit.isEnabled() || unit.wantedBy().stream().anyMatch(other -> other.endsWith(".target"));
     }
 
-    /** Generated units cannot be disabled; the generator's configuration must change instead. */
+    /**
+     * The advice that keeps a unit from starting at boot. Generated units cannot be disabled; the generator's configuration
+     * must change instead.
+     */
     private static String notAtBoot(UnitState unit, String enabled) {
         Matcher postgresql = POSTGRESQL.matcher(unit.id());
         if (postgresql.matches()) {

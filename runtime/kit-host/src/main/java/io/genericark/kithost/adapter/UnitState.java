@@ -83,7 +83,7 @@ record UnitState(
         return !active.isEmpty();
     }
 
-    /** Whether it runs, also while it reloads its configuration. */
+    /** Whether the unit runs, also while it reloads its configuration. */
     boolean isActive() {
         return active.equals("active") || active.equals("reloading");
     }
@@ -93,27 +93,27 @@ record UnitState(
         return sub.equals("running") && mainPid.isEmpty();
     }
 
-    /** Whether it is active without a process. */
+    /** Whether the unit is active without a process. */
     boolean isExited() {
         return isActive() && sub.equals("exited");
     }
 
-    /** Whether it is stopped, with or without a failure. */
+    /** Whether the unit is stopped, with or without a failure. */
     boolean isOut() {
         return active.equals("inactive") || active.equals("failed");
     }
 
-    /** Whether it has ended by itself, and systemd is about to start it again. */
+    /** Whether the unit has ended by itself, and systemd is about to start it again. */
     boolean isRestarting() {
         return sub.contains("auto-restart");
     }
 
-    /** Whether it is changing to another state. */
+    /** Whether the unit is changing to another state. */
     boolean isChanging() {
         return isKnown() && !isActive() && !isOut();
     }
 
-    /** Whether it starts at boot, once or permanently. */
+    /** Whether the unit is enabled, for the next boot only or permanently. */
     boolean isEnabled() {
         return unitFile.startsWith("enabled");
     }
@@ -123,7 +123,7 @@ record UnitState(
         return isExited() && !parts.isEmpty();
     }
 
-    /** Such as {@code failed (failed, result exit-code)}, with the start limit if that is why it does not run. */
+    /** The state as text, such as {@code failed (failed, result exit-code)}, with the start limit if that is why the unit does not run. */
     String words() {
         List<String> more = new ArrayList<>(List.of(sub));
         if (!result.isEmpty() && !result.equals("success")) {

@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 record UnitTimeouts(Optional<Duration> start, Optional<Duration> stop) {
 
-    /** Mounts and sockets have one timeout for both. */
+    /** The properties to ask systemd for. Mounts and sockets have one timeout for both start and stop. */
     private static final String PROPERTIES = "TimeoutStartUSec,TimeoutStopUSec,TimeoutUSec,ExecStop,ExecStopPost";
 
     /** What systemd uses for a unit that sets none. */
@@ -31,7 +31,7 @@ record UnitTimeouts(Optional<Duration> start, Optional<Duration> stop) {
     private static final Duration WITHOUT_LIMIT = Duration.ofHours(1);
     private static final Duration LONGEST = Duration.ofDays(7);
 
-    /** In addition, so that systemd gives up first and says why. */
+    /** The time that is added to a unit's timeout, so that systemd gives up first and says why. */
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
     private static final Duration QUERY = Duration.ofSeconds(10);
@@ -66,7 +66,7 @@ record UnitTimeouts(Optional<Duration> start, Optional<Duration> stop) {
                 limit(values.getOrDefault("TimeoutStopUSec", both)).map(each -> each.multipliedBy(commands + 1)));
     }
 
-    /** More than a week is no limit. */
+    /** Parses a unit's timeout. More than a week counts as no limit. */
     private static Optional<Duration> limit(String text) {
         return SystemdTimeSpan.parse(text).filter(limit -> limit.compareTo(LONGEST) <= 0);
     }

@@ -9,7 +9,7 @@ final class UnsafeFenceAgents {
     private static final String POWER = "use an agent that controls the power, such as fence:ipmilan or fence:redfish";
     private static final String FABRIC = "it cuts a node off from its disks or network, but leaves it running";
 
-    /** Their meta-data is like that of a power switch, or they have none. */
+    /** The unsafe agents that must be known by name, because their meta-data is like that of a power switch, or they have none. */
     private static final Map<String, Objection> BY_NAME = Map.of(
             "ack_manual",
             new Objection(
@@ -48,7 +48,10 @@ final class UnsafeFenceAgents {
         return Optional.ofNullable(BY_NAME.get(name));
     }
 
-    /** By the FenceAgentAPI, an agent that cuts a node off from its storage has no {@code reboot}. */
+    /**
+     * What an agent's meta-data shows to be unsafe. By the FenceAgentAPI, an agent that cuts a node off from its storage
+     * has no {@code reboot}.
+     */
     static Optional<Objection> describedBy(FenceMetaData metaData) {
         if (metaData.unfences()) {
             return Optional.of(new Objection(

@@ -9,11 +9,11 @@ import tools.jackson.databind.JsonNode;
 /** What a script has done through {@code ctx} in one action. It tells what the script's result means. Thread-safe. */
 public final class CallHistory {
 
-    /** They neither see nor change the service; a program counts once it is found. */
+    /** The calls that neither see nor change the service; a program counts once it is found. */
     private static final Set<String> WITHOUT_CONTACT =
             Set.of("log", "warn", "gate", "timeLeft", "sleep", "exec", "spawn");
 
-    /** They return false if the process or file was already gone. */
+    /** The calls that delete something, and return false if the process or file was already gone. */
     private static final Set<String> DELETING = Set.of("kill", "removeFile");
 
     private final Set<Long> spawned = ConcurrentHashMap.newKeySet();

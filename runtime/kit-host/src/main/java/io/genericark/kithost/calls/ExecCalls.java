@@ -59,7 +59,7 @@ record ExecCalls(KitContext ctx, ActionProcesses processes, Needs needs, CallHis
         return Processes.CURRENT.isInstalled(request.argv().getFirst(), directory, path);
     }
 
-    /** No exit code would report a missing program. */
+    /** Fails if the program is not installed, because no exit code would report that. */
     private void requireProgram(ExecRequest request) throws KitException {
         if (!isInstalled(request)) {
             throw denied(

@@ -171,7 +171,7 @@ public final class HostFunctions {
         };
     }
 
-    /** For file exceptions, adds the cause, which only their type tells. */
+    /** An exception's message. For a file exception it adds the cause, which only the type tells. */
     private static String words(Exception e) {
         return e instanceof FileSystemException
                 ? e.getClass().getSimpleName().replace("Exception", "") + ": " + e.getMessage()

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  */
 public final class Needs {
 
-    /** For a kit that declares nothing. */
+    /** The needs of a kit that declares none: everything but secrets. */
     public static final Needs UNDECLARED = new Needs(EnumSet.complementOf(EnumSet.of(Need.SECRETS)), false);
 
     private final Set<Need> granted;

@@ -18,7 +18,10 @@ final class BatchFiles {
 
     private BatchFiles() {}
 
-    /** Empty, too, for other files and for one that cannot be read. Blocks on the file system. */
+    /**
+     * What would keep a batch file from running. Empty for a good one, for other files, and for one that cannot be read.
+     * Blocks on the file system.
+     */
     static Optional<ScriptFault> fault(Path file) {
         if (!NAME.matcher(file.toString()).matches()) {
             return Optional.empty();

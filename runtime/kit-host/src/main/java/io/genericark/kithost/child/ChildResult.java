@@ -15,11 +15,11 @@ public record ChildResult(Ending ending, int exitCode, String out, String err) {
 
     /** Why a child process ended. */
     public enum Ending {
-        /** It ended by itself. */
+        /** The program ended by itself. */
         EXITED,
-        /** It timed out. */
+        /** The program timed out. */
         TIMED_OUT,
-        /** It wrote too much output. */
+        /** The program wrote too much output. */
         FLOODED
     }
 
@@ -33,12 +33,12 @@ public record ChildResult(Ending ending, int exitCode, String out, String err) {
         return Set.of(4, 6, 7, 9, 11, 15).contains(exitCode - 128);
     }
 
-    /** Whether it timed out, crashed or was killed. */
+    /** Whether the program timed out, crashed or was killed. */
     public boolean isUnanswered() {
         return ending == Ending.TIMED_OUT || (ending == Ending.EXITED && isCrash(exitCode));
     }
 
-    /** Whether it ended by itself with exit code 0. */
+    /** Whether the program ended by itself with exit code 0. */
     public boolean succeeded() {
         return ending == Ending.EXITED && exitCode == 0;
     }

@@ -59,7 +59,7 @@ public final class Children {
         this.ownMark = ownMark;
     }
 
-    /** From now on limits the size of the output files of services. */
+    /** Starts to limit the size of the output files of services. */
     public void limitOutput(ProcessMarker node) throws IOException {
         OutputLimit.of(outputDirectory, node).watch();
     }
@@ -124,7 +124,7 @@ public final class Children {
         return run(command, _ -> {});
     }
 
-    /** The same. {@code ended} gets the result, also when the calling thread was interrupted. */
+    /** Runs a command to its end. {@code ended} gets the result, also when the calling thread was interrupted. */
     ChildResult run(Command command, Consumer<ChildResult> ended) throws InterruptedException {
         Output output = fresh(command);
         return awaitEnd(start(command, output), command, output, ended);

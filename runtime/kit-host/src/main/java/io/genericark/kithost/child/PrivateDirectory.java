@@ -9,7 +9,7 @@ public final class PrivateDirectory {
 
     private PrivateDirectory() {}
 
-    /** Creates it if missing, and removes the permissions of other users. */
+    /** Creates the directory if it is missing, and removes the permissions of other users. */
     public static Path make(Path directory) throws IOException {
         return make(directory, "rwx------");
     }

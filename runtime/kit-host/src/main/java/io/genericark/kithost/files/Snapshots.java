@@ -77,7 +77,7 @@ public final class Snapshots {
         });
     }
 
-    /** A copied directory is readable for the same users as the original. */
+    /** Creates a directory and its parents, each readable for the same users as its original. */
     private static void makeDirectory(Path like, Path directory) throws IOException {
         Path made = directory.normalize();
         if (Files.isDirectory(made)) {

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 final class ActionWarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(ActionWarmUp.class);
     private static final String KIT = "empty";
-    /** No resource can have this tag, so its remove ends no process of a service. */
+    /** The tag for warm-ups. No resource can have it, so its remove ends no process of a service. */
     private static final String TAG = "(warm-up)";
 
     private static final List<KitAction> ACTIONS = List.of(KitAction.RESTORE, KitAction.QUICK_CHECK, KitAction.REMOVE);

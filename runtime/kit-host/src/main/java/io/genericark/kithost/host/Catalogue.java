@@ -157,7 +157,7 @@ public final class Catalogue {
         return Adapters.isAdapted(name) || kits.containsKey(bare(name));
     }
 
-    /** Empty unless the name is that of a usable script or jar. Waits for the first load, and for one that may find the kit. */
+    /** The usable script or jar with this name, if any. Waits for the first load, and for one that may find the kit. */
     Optional<InstalledKit> installed(String name) throws KitException {
         if (Adapters.isAdapted(name)) {
             return Optional.empty();
@@ -174,7 +174,10 @@ public final class Catalogue {
                 : Optional.empty();
     }
 
-    /** Such a jar is built with this runtime's classes, so an earlier version of it may not run. */
+    /**
+     * Whether the kit is in one of this project's jars. Those are built with this runtime's classes, so an earlier version
+     * of one may not run.
+     */
     boolean isJarOfTheProject(String name) {
         return jars.find(bare(name))
                 .filter(jar -> jar.plugin().isOfTheProject())
@@ -369,7 +372,10 @@ public final class Catalogue {
         return Optional.empty();
     }
 
-    /** Only a jar itself knows its kits, so all jars are loaded for one of them, and for a shipped kit that one might override. */
+    /**
+     * Loads one kit before the others. Only a jar itself knows its kits, so all jars are loaded for one of them, and for a
+     * shipped kit that one might override.
+     */
     private Optional<InstalledKit> loadAhead(String name) {
         try {
             if (scripts.entryFor(name).isPresent()) {
@@ -385,7 +391,7 @@ public final class Catalogue {
         }
     }
 
-    /** Also waits while the load of a shipped kit is retried, because it has timed out. */
+    /** Waits until a kit is loaded, also while the load of a shipped kit is retried after a timeout. */
     private void awaitLoad(String name, CompletableFuture<FromHost.Ready> first) throws KitException {
         try {
             for (var load = first; load.get().isUnloaded(name); load = current(name)) {

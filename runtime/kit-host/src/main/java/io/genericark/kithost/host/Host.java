@@ -145,7 +145,10 @@ public final class Host {
         });
     }
 
-    /** From now on checks once a second for changed scripts, and reports them when they are loaded. Stops idle script engines. */
+    /**
+     * Starts the threads that check once a second for changed scripts and report them when they are loaded, and that stop
+     * idle script engines.
+     */
     public void watch() {
         Thread.ofPlatform().name("idle-engines").daemon().start(() -> {
             while (true) {
@@ -191,7 +194,10 @@ public final class Host {
         launch(run);
     }
 
-    /** A preparation may take long, and the service has to be checked and replicated meanwhile. */
+    /**
+     * The queue in which an action waits. A preparation has its own: it may take long, and the service has to be checked
+     * and replicated meanwhile.
+     */
     private static String laneOf(ActionRequest request) {
         return request.action() == KitAction.PREPARE_MOVE ? request.tag() + PREPARATIONS : request.tag();
     }
@@ -275,7 +281,7 @@ public final class Host {
         var _ = clock.schedule(() -> giveUpWhenStill(run, waited), grace.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Time without a CPU is made up for: a new kit-host would get no more of it. */
+    /** Ends the kit-host if an action is still stuck. Time without a CPU is made up for first: a new kit-host would get no more of it. */
     private void giveUpWhenStill(ActionRun run, long waitedBefore) {
         Duration lost = Duration.ofNanos(cpuWaits.totalNanos() - waitedBefore);
         if (isThere(run) && canWait(run)) {
@@ -288,7 +294,10 @@ public final class Host {
         }
     }
 
-    /** No resource waits for a check of the machine or a preparation, so it must not end a restore or a remove that runs. */
+    /**
+     * Whether a stuck node check or preparation is given more time. No resource waits for those, so they must not end a
+     * restore or a remove that runs.
+     */
     private synchronized boolean canWait(ActionRun run) {
         return Set.of(KitAction.NODE_CHECK, KitAction.PREPARE_MOVE)
                         .contains(run.request().action())

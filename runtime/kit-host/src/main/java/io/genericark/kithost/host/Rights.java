@@ -14,7 +14,7 @@ final class Rights {
 
     private final Map<String, Long> epochs = new ConcurrentHashMap<>();
     private volatile long leaseUntil;
-    /** The same instant by the wall clock, so that a jump shortens the lease here as it does in node and guard. */
+    /** The end of the lease by the wall clock, so that a jump shortens the lease here as it does in node and guard. */
     private volatile long leaseUntilWallMillis;
 
     private volatile long longestCallMillis = Long.MAX_VALUE;

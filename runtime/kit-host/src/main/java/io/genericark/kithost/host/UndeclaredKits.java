@@ -32,7 +32,7 @@ final class UndeclaredKits {
             + "|software/amazon/awssdk/services/(ec2|route53)|io/genericark/aws/"
             + "|(?<=[(,{])\\s*shared\\s*[=:]\\s*(?!false)\\w+");
 
-    /** Web applications have functions with this name, too, so it counts only next to {@link #AWS}. */
+    /** Matches a name that web applications also use for functions, so it counts only next to {@link #AWS}. */
     private static final Pattern AMBIGUOUS = Pattern.compile("(?i)create_?route");
 
     private static final Pattern AWS = Pattern.compile("(?i)aws|ec2|boto");
@@ -42,7 +42,7 @@ final class UndeclaredKits {
 
     private UndeclaredKits() {}
 
-    /** For a kit in Java, from this jar. */
+    /** Guesses for a Java kit from this jar whether its check works after a remove. */
     static Optional<Guess> guess(RecoveryKit kit, String jar) {
         Class<?> type = kit.getClass();
         String next =
@@ -58,7 +58,7 @@ final class UndeclaredKits {
         }
     }
 
-    /** For the file or directory of a script. */
+    /** Guesses from the file or directory of a script whether its check works after a remove. */
     static Optional<Guess> guess(Path script) {
         String next =
                 "set checkAfterRemove to false in the kit's description, or to true if the check fails after a remove";

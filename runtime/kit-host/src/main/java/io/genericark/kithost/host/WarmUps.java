@@ -29,7 +29,7 @@ final class WarmUps {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUps.class);
     private static final Duration LONGEST = Duration.ofSeconds(30);
 
-    /** In place of the name of a kit. */
+    /** Stands in place of a kit's name for the warm-up of the actions themselves. */
     private static final String ACTIONS = "(actions)";
 
     private final Catalogue catalogue;
@@ -88,7 +88,7 @@ final class WarmUps {
         }
     }
 
-    /** Not yet, while a node that has restarted waits for its cluster. */
+    /** Whether any kit is in use. That is not yet so while a node that has restarted waits for its cluster. */
     private synchronized boolean hasResources() {
         return !used.isEmpty();
     }

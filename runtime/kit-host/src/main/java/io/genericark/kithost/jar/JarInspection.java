@@ -88,7 +88,7 @@ final class JarInspection {
         return findings;
     }
 
-    /** For a class that was found missing while a kit was created. */
+    /** The finding for a class that was found missing while a kit was created. */
     static Finding missing(String user, String className) {
         Cause cause = Cause.ofClass(className);
         return new Finding(Severity.ERROR, user + " needs " + className, cause.why(), cause.next());

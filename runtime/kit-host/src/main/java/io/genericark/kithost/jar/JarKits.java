@@ -56,7 +56,7 @@ public final class JarKits {
      */
     public record LoadedJar(FoundKit found, Path archive, PluginFile plugin, List<Preflight.Finding> findings) {}
 
-    /** For directories that need not exist. */
+    /** @param directories the plugin directories, which need not exist */
     public JarKits(PluginDirectories directories) {
         this.directories = directories;
     }
@@ -90,7 +90,7 @@ public final class JarKits {
                 || refused.stream().anyMatch(file -> file.kit().equals(kit));
     }
 
-    /** Empty unless a jar has this kit. Any thread. */
+    /** The jar that has this kit, if any. Thread-safe. */
     public Optional<LoadedJar> find(String kit) {
         return Optional.ofNullable(byKit.get(kit));
     }

@@ -57,7 +57,7 @@ final class JarSignature {
         }
     }
 
-    /** Such a file cannot be signed itself, and no class is loaded from it. */
+    /** Whether a jar's entry is part of its signature. Such a file cannot be signed itself, and no class is loaded from it. */
     static boolean isSignatureFile(String entry) {
         return SIGNATURE_FILE.matcher(entry).matches();
     }

@@ -13,7 +13,10 @@ import org.pf4j.PluginManager;
  */
 final class KitClassLoader extends PluginClassLoader {
 
-    /** Jackson 3, whose annotations are still those of Jackson 2; and what {@code ip-address} needs on Windows. */
+    /**
+     * Further classes that kits get from the runtime: Jackson 3, whose annotations are still those of Jackson 2, and what
+     * {@code ip-address} needs on Windows.
+     */
     private static final List<String> LENT =
             List.of("tools.jackson.", "com.fasterxml.jackson.annotation.", "io.genericark.process.NetworkAdapters");
 

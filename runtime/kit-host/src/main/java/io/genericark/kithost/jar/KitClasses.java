@@ -174,7 +174,7 @@ record KitClasses(List<RecoveryKit> kits, List<Finding> failures) {
                         && method.methodType().equalsString("(" + KitContext.class.descriptorString() + ")V"));
     }
 
-    /** Empty for a class that cannot be loaded, such as a test whose framework is not in the jar. */
+    /** Loads a class without initializing it; empty if that fails, as for a test whose framework is not in the jar. */
     private static Optional<Class<?>> load(String name, KitClassLoader loader) {
         try {
             return Optional.of(Class.forName(name, false, loader));

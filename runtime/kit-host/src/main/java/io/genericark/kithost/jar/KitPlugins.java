@@ -30,7 +30,7 @@ final class KitPlugins extends JarPluginManager {
         super(directory);
     }
 
-    /** As in PF4J, a version without an operator is the lowest one that the jar accepts. */
+    /** Whether a jar accepts this plugin-api. As in PF4J, a version without an operator is the lowest one that the jar accepts. */
     @Override
     protected boolean isPluginValid(PluginWrapper plugin) {
         String requires = plugin.getDescriptor().getRequires().strip();

@@ -27,7 +27,7 @@ final class LoadOrder {
     private final List<Jar> waiting;
     private final Set<String> known;
 
-    /** For all jars of a directory, in the preferred order. */
+    /** @param jars all jars of a directory, in the preferred order */
     LoadOrder(KitPlugins plugins, List<Jar> jars) {
         this.plugins = plugins;
         this.waiting = new ArrayList<>(jars);

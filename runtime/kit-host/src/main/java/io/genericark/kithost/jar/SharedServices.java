@@ -12,7 +12,10 @@ final class SharedServices {
 
     private SharedServices() {}
 
-    /** Before any code of the jar runs, with its class loader as the context class loader. */
+    /**
+     * Prepares the JVM-wide services for a jar. Call it before any code of the jar runs, with its class loader as the
+     * context class loader.
+     */
     static void prepare(KitClassLoader jar) {
         System.getProperties()
                 .putIfAbsent(

@@ -76,7 +76,10 @@ final class GuestErrors {
         return JAVA_CLASS.matcher(text).replaceAll("");
     }
 
-    /** None after a message that ends with what to do next: it is for operators, and the place would read as part of the command. */
+    /**
+     * The place to append to a message. There is none after one that ends with what to do next: it is for operators, and
+     * the place would read as part of the command.
+     */
     private static String placeAfter(String message, String place) {
         return message.contains(". Next: ") || message.contains(". Next, ") ? "" : place;
     }
@@ -124,7 +127,7 @@ final class GuestErrors {
                 .toList();
     }
 
-    /** GraalPy does not report {@code os._exit} as an exit. */
+    /** Whether Python code has called {@code os._exit}, which GraalPy does not report as an exit. */
     private static boolean isExitOfPython(PolyglotException thrown) {
         return thrown.isInternalError() && "java.lang.ThreadDeath".equals(thrown.getMessage());
     }

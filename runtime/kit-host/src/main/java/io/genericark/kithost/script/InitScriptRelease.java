@@ -13,7 +13,10 @@ import java.util.Map;
 /** The release step of an init script, which also reaches a service that was restarted by hand. */
 final class InitScriptRelease {
 
-    /** The guard has killed the service's processes by then, and many scripts fail to stop what is already stopped. */
+    /**
+     * The release step for an init script. It tolerates a failed stop: the guard has killed the service's processes by
+     * then, and many scripts fail to stop what is already stopped.
+     */
     private static final String STOP = """
             cd "${ARK_SCRIPT%/*}/" || exit
             "$ARK_SCRIPT" stop && exit 0

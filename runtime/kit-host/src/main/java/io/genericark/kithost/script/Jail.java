@@ -37,7 +37,7 @@ final class Jail {
                 .build();
     }
 
-    /** As a kit names the file, which may be in a copy of the directory. */
+    /** A path as the kit names it, because the file may be in a copy of the directory. */
     private Path relative(Path path) {
         Path allowed = root.get();
         return allowed != null && path.startsWith(allowed) ? allowed.relativize(path) : path;

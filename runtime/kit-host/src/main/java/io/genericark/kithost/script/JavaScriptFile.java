@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class JavaScriptFile implements ScriptFile {
 
-    /** Also matches a line of text inside of a script, such as a shell command in a template literal. */
+    /**
+     * Matches what looks like a module's import or export, but also a line of text inside a script, such as a shell command
+     * in a template literal.
+     */
     private static final Pattern LIKE_MODULE = Pattern.compile("(?m)^\\s*(export|import)\\b");
 
     private static final Source PRELUDE = internal("prelude", GuestCode.text("prelude.js"));
@@ -172,7 +175,7 @@ final class JavaScriptFile implements ScriptFile {
         }
     }
 
-    /** A script cannot have import or export statements, so that only modules fail. */
+    /** Whether a source parses as a plain script. That cannot have import or export statements, so only modules fail. */
     private static boolean isScript(Context context, Source script) {
         try {
             context.parse(script);

@@ -47,7 +47,7 @@ public final class KeptKits {
         this.python = python;
     }
 
-    /** Empty when the resource is not in service with a script kit. */
+    /** The version of the script kit with which a resource is in service; empty if there is none. */
     public synchronized Optional<KeptKit> of(String tag) {
         read();
         return Optional.ofNullable(byTag.get(tag));
@@ -79,7 +79,7 @@ public final class KeptKits {
         return names == null ? List.of() : List.of(names);
     }
 
-    /** From now on the resource is in service with this version. Repeatable. */
+    /** Records that the resource is in service with this version of its kit. Idempotent. */
     public synchronized KeptKit keep(String tag, String kit, InstalledKit installed) throws IOException {
         read();
         KeptKit version = byTag.values().stream()
@@ -104,7 +104,7 @@ public final class KeptKits {
         return version;
     }
 
-    /** The resource is out of service. Repeatable. */
+    /** Forgets the kit version of a resource that is out of service. Idempotent. */
     public synchronized void forget(String tag) throws IOException {
         read();
         KeptKit before = byTag.remove(tag);

@@ -60,10 +60,10 @@ final class PolyglotEngine {
      */
     record Limits(Duration start, Duration timeout, Duration endWithin) {
 
-        /** For loading a file. */
+        /** The limits for loading a file. */
         static final Limits LOADING = new Limits(Duration.ofMinutes(1), Duration.ofSeconds(10), Duration.ofSeconds(2));
 
-        /** For a call. */
+        /** The limits for a call of this action. */
         static Limits of(ScriptFile.Action action) {
             return new Limits(action.timeout(), action.timeout(), Duration.ofDays(1));
         }

@@ -29,7 +29,7 @@ final class PrintedAnswers {
                 lines(out).map(line -> new Plannable.Step(line, "", "")).toList(), List.of());
     }
 
-    /** Other lines are ignored. */
+    /** The findings in a script's output. Other lines are ignored. */
     static List<Preflight.Finding> findings(String out) {
         return lines(out)
                 .map(FINDING::matcher)
@@ -42,7 +42,7 @@ final class PrintedAnswers {
                 .toList();
     }
 
-    /** Empty when there is none. Other lines are ignored. */
+    /** The warnings in a script's output, joined; empty when there is none. Other lines are ignored. */
     static String warning(String out) {
         return lines(out)
                 .filter(line -> line.startsWith(WARNING))
@@ -76,7 +76,7 @@ final class PrintedAnswers {
         return word.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    /** Empty for an optional part that is missing. */
+    /** A group of a matched line; empty for an optional part that is missing. */
     private static String group(Matcher line, String group) {
         return Objects.requireNonNullElse(line.group(group), "");
     }

@@ -27,7 +27,7 @@ final class PythonContexts {
 
     static final SharedEngine SHARED = ScriptEngines.of(PolyglotEngine.Language.PYTHON);
 
-    /** One for all kits, so that no spare context outlives a kit. */
+    /** The spare contexts, which all kits share so that none outlives a kit. */
     static final PythonContexts SPARES = new PythonContexts();
 
     private static final Logger LOG = LoggerFactory.getLogger(PythonContexts.class);

@@ -27,7 +27,7 @@ final class ReplicaAnswers {
         }
     }
 
-    /** Only {@code "empty"} says that there is no data: a script that returns nothing may have forgotten to. */
+    /** Parses a position. Only {@code "empty"} says that there is no data: a script that returns nothing may have forgotten to answer. */
     static Optional<Replicable.Position> position(JsonNode answer) throws KitException {
         if (answer.isString() && answer.asString().equals("empty")) {
             return Optional.empty();

@@ -73,7 +73,7 @@ public final class ScriptKits {
             this.copy = copy;
         }
 
-        /** Running it again does nothing. */
+        /** The task that loads an entry. Running it again does nothing. */
         FutureTask<LoadedScript> load(Path entry) {
             return loads.computeIfAbsent(
                     entry, _ -> new FutureTask<>(() -> rescan(entry, copy, loaded.get(name(entry)))));
@@ -97,7 +97,7 @@ public final class ScriptKits {
         }
     }
 
-    /** The same for some of the entries. {@link #reload} makes it ask again. */
+    /** Loads only the entries that {@code isWanted} accepts. {@link #reload} makes it ask again. */
     public ScriptKits(Path directory, Children children, Python python, Path work, Predicate<Path> isWanted) {
         this(directory, children, python, work, isWanted, Origin.OWN);
     }

@@ -45,7 +45,7 @@ final class SharedEngine {
         wasUsed = true;
     }
 
-    /** Only during a use. */
+    /** Opens a context on the shared engine. Call it only while the engine is in use. */
     Context open(Context.Builder builder) {
         Context context = builder.engine(started()).build();
         open.add(context);

@@ -42,8 +42,7 @@ public final class ShippedKits {
     private volatile TreeStamp seen = TreeStamp.NONE;
 
     /**
-     * For a directory that need not exist.
-     *
+     * @param directory the directory of the shipped kits, which need not exist
      * @param work the directory for copies of it; used only by this process
      */
     public ShippedKits(Path directory, Children children, Python python, Path work) {
@@ -55,7 +54,7 @@ public final class ShippedKits {
         return ScriptLoader.kitName(entry).filter(active::contains).isPresent();
     }
 
-    /** From the next load on, the kit with this name is loaded, if there is one. Returns whether that is new. */
+    /** Includes the kit with this name, if there is one, from the next load on. Returns whether it had not been requested before. */
     public boolean request(String name) {
         return requested.add(name);
     }

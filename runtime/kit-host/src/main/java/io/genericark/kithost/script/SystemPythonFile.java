@@ -67,7 +67,7 @@ record SystemPythonFile(Path interpreter, Path path, Path root, Children childre
         }
     }
 
-    /** A description must leave no process behind. Those that run at once share their mark, so only the last one kills. */
+    /** Kills what a description has left running. Descriptions that run at once share their mark, so only the last one kills. */
     private static void endDescription(ProcessMarker mark) {
         synchronized (DESCRIBING) {
             if (DESCRIBING.computeIfPresent(mark, (_, count) -> count == 1 ? null : count - 1) == null) {

@@ -19,7 +19,7 @@ final class Utf8Modules {
     private Utf8Modules() {}
 
     /**
-     * The same file system with this check.
+     * Wraps a file system so that it checks the encoding of each file that is opened.
      *
      * @param named how messages name a file
      */

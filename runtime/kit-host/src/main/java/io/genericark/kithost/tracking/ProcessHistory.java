@@ -22,7 +22,7 @@ enum ProcessHistory {
     NONE,
     /** An earlier run had processes, so those of this one may have ended before they were seen. */
     EARLIER,
-    /** They may be the service, or mere helpers of its start. */
+    /** The start has left processes, which may be the service, or mere helpers of the start. */
     STARTED,
     SERVING,
     OUTLIVED,
@@ -31,7 +31,7 @@ enum ProcessHistory {
     /** A check of a heartbeat file stays healthy for a while after a crash. */
     private static final Duration LONGEST_LAG_OF_A_CHECK = Duration.ofMinutes(5);
 
-    /** Only a start creates processes, so a check need not search in vain. */
+    /** Whether the resource may have processes. Only a start creates them, so otherwise a check need not search. */
     boolean mayHaveAny() {
         return this != NONE && this != OUTLIVED && this != ESCAPED;
     }

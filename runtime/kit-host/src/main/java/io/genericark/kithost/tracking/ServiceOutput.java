@@ -22,7 +22,7 @@ final class ServiceOutput {
     private static final int MOST_FILES = 8;
     private static final int LINES_OF_A_FILE = 3;
 
-    /** With what identifies each. */
+    /** The output files, each with what identifies it. */
     private final Map<Path, Object> files = new LinkedHashMap<>();
 
     void add(Path file) {

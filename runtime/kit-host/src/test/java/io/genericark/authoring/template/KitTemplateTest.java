@@ -179,7 +179,7 @@ class KitTemplateTest {
         return Conformance.run(subject, promises, Files.createDirectories(directory.resolve(".work")), result -> {});
     }
 
-    /** Only what these kits have not got is left out. */
+    /** Asserts that no test has failed, and that only those of abilities which these kits lack were skipped. */
     private static void assertKept(List<Result> results) {
         assertThat(results).noneMatch(result -> result.verdict() == Verdict.FAIL);
         assertThat(results)

@@ -27,7 +27,7 @@ class FenceKitTest {
 
     private static final String NAME = "fence:fake";
 
-    /** Its machine is off while the file {@code is-off} exists. The file {@code do.ACTION} replaces an action. */
+    /** A fence agent whose machine is off while the file {@code is-off} exists. The file {@code do.ACTION} replaces an action. */
     private static final String AGENT = """
             #!/bin/sh
             cd '@DIR@' || exit 1
@@ -317,7 +317,7 @@ class FenceKitTest {
         return kit().fenceCheck(context(node, parameters));
     }
 
-    /** On node-a. */
+    /** The context with which node-a fences this node. */
     private ContractContext context(String node, String... parameters) throws KitException, InterruptedException {
         var given = new HashMap<String, String>();
         for (String each : parameters) {

@@ -89,7 +89,7 @@ record Machine(Path directory) {
                 .orElseThrow();
     }
 
-    /** Kills it, and waits for its end. */
+    /** Kills the process in the pid file, and waits for its end. */
     static void kill(Path pidFile) throws IOException {
         ProcessHandle process = process(pidFile);
         process.destroyForcibly();
@@ -117,7 +117,7 @@ record Machine(Path directory) {
         return released.said();
     }
 
-    /** The same for a step that may fail. */
+    /** Runs a release step that may fail, in the guard's environment. */
     static Released tryRelease(LetGoStep step) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(step.command()).redirectErrorStream(true);
         builder.environment().clear();

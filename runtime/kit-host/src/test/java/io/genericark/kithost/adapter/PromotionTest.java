@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ci")
 class PromotionTest {
 
-    /** The file {@code role} has the exit code of its monitor. A file {@code on.ACTION} runs first. */
+    /** An agent whose monitor exits with the code in the file {@code role}. A file {@code on.ACTION} runs first. */
     private static final String AGENT = """
             cd '@DIR@' || exit 1
             [ "$1" = meta-data ] && exec cat meta.xml
@@ -360,7 +360,7 @@ class PromotionTest {
         Files.writeString(directory.resolve(name), text + "\n");
     }
 
-    /** Those since the last call. */
+    /** The actions that the agent has run since the last call. */
     private String actions() throws IOException {
         Path file = directory.resolve("actions");
         String all = String.join(" ", Files.readAllLines(file));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The same with systemd itself, and what the stand-in for it cannot do. */
+/** Runs the tests of the systemd kit with systemd itself, and adds what the stand-in for it cannot do. */
 @Tag("long")
 class RealSystemdTest extends SystemdKitTest {
 

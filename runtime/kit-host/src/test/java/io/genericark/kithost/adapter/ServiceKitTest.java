@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With a stand-in for the service manager. {@code WindowsKitsIT} uses that of Wine. */
+/** Tests the kit with a stand-in for the service manager. {@code WindowsKitsIT} uses that of Wine. */
 class ServiceKitTest extends RecoveryKitContract {
     private static final String NAME = "MSSQL$SALES";
 

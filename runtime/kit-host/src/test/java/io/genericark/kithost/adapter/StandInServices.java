@@ -19,13 +19,13 @@ final class StandInServices implements Services {
         StartType startType = StartType.MANUAL;
         boolean hasOwnProcess = true;
 
-        /** With this error, it stops again after each start. */
+        /** If not empty, the service stops again with this error after each start. */
         String failure = "";
 
         final List<String> dependents = new ArrayList<>();
     }
 
-    /** Creates it, if it is new. */
+    /** The service with this name, which is created if it is new. */
     Service service(String name) {
         return all.computeIfAbsent(name, _ -> new Service());
     }

@@ -10,7 +10,7 @@ import java.util.Objects;
 /** Units of the stand-in for systemd, next to the {@code systemctl} of a test's machine. */
 record StandInUnits(Path directory) implements Units {
 
-    /** With the stand-in itself. */
+    /** Installs the stand-in for {@code systemctl} on the machine. */
     static StandInUnits of(Machine machine) throws IOException {
         Path source = Path.of(String.valueOf(System.getProperty("ark.root", "..")))
                 .resolve("runtime/kit-host/src/test/resources/systemd/systemctl");

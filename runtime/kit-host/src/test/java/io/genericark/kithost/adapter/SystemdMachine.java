@@ -31,7 +31,7 @@ final class SystemdMachine implements AutoCloseable {
         this.commands = boot.outputWriter();
     }
 
-    /** Boots it; skips the test where that is impossible. */
+    /** Boots the machine; skips the test where that is impossible. */
     static SystemdMachine boot() throws IOException, InterruptedException {
         Path errors = Files.createTempFile("ark-machine", ".err");
         ProcessBuilder boot = new ProcessBuilder(SCRIPTS.resolve("boot").toString(), NAME + "=10.0.0.2")
@@ -57,7 +57,7 @@ final class SystemdMachine implements AutoCloseable {
         return command;
     }
 
-    /** Its root directory, as this process sees it. */
+    /** The machine's root directory, as this process sees it. */
     Path root() throws IOException, InterruptedException {
         String namespace = run("readlink /proc/1/ns/mnt").strip();
         for (ProcessHandle process : boot.descendants().toList()) {

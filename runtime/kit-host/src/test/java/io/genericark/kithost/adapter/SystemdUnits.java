@@ -12,7 +12,7 @@ final class SystemdUnits implements Units {
     private final Path systemctl;
     private final List<String> installed = new ArrayList<>();
 
-    /** With a {@code systemctl} in the test's machine that runs the real one in the other. */
+    /** Puts a {@code systemctl} into the test's machine that runs the real one in the machine with systemd. */
     SystemdUnits(SystemdMachine systemd, Machine machine) throws IOException {
         this.systemd = systemd;
         this.systemctl = machine.directory().resolve("systemctl");

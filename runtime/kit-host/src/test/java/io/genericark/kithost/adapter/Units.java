@@ -55,7 +55,7 @@ interface Units {
         assertThat(call.inheritIO().start().waitFor()).isZero(); // the stand-in's supervisor would keep a pipe open
     }
 
-    /** Its main process; 0 without one. */
+    /** The id of a unit's main process; 0 without one. */
     default long mainPid(String name) throws IOException, InterruptedException {
         return Long.parseLong(property("MainPID", name));
     }

@@ -47,7 +47,7 @@ abstract class FileServerContract extends SampleKitContract {
         return resource().parameters().asTexts().getOrDefault(name, "");
     }
 
-    /** The same resource with another value. */
+    /** The resource with another value for one parameter. */
     final ContractContext with(String name, String value) throws Exception {
         Map<String, String> changed = new HashMap<>(resource().parameters().asTexts());
         changed.put(name, value);
@@ -108,7 +108,7 @@ abstract class FileServerContract extends SampleKitContract {
         return failures;
     }
 
-    /** Of one size for all names: nfs-cp cannot write 4,000 bytes by NFSv4. */
+    /** The content of a test file, of one size for all names: nfs-cp cannot write 4,000 bytes by NFSv4. */
     private static String contentOf(String name) {
         return (name + "\n").repeat(400).substring(0, 2800);
     }

@@ -105,7 +105,7 @@ class FilesystemOnDeviceKitTest extends SampleKitContract {
         return new KitFiles(resource().tag(), resource().parameters().asTexts()).with("type", type);
     }
 
-    /** The kernel does this as soon as a device is no longer mounted. */
+    /** Detaches the loop devices. The kernel completes that as soon as a device is no longer mounted. */
     @AfterEach
     void detachDevices() throws Exception {
         for (String device : devices) {

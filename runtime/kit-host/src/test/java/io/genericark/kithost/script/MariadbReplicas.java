@@ -205,7 +205,7 @@ abstract class MariadbReplicas {
         return process;
     }
 
-    /** Until the kit takes the commit for stalled. */
+    /** Waits until the kit takes the commit for stalled. */
     void awaitLongWait(String node) {
         awaitWaiting(node, 2);
     }

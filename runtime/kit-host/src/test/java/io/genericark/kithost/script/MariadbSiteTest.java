@@ -72,7 +72,7 @@ class MariadbSiteTest extends MariadbReplicas {
         assertThat(set.position(B)).isEqualTo(set.position(A));
     }
 
-    /** It uses the name of a member. */
+    /** Attaches a replica from outside the cluster that uses the name of a member. */
     private MariadbServer attachOutsider() throws Exception {
         server(A).ask("create user reports identified by 'Reports-2027'; grant replication slave on *.* to reports");
         MariadbServer outsider = new MariadbServer(root.resolve("reporting"));

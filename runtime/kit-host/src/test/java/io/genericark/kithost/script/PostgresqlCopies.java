@@ -37,7 +37,7 @@ abstract class PostgresqlCopies {
     static final String USER = "postgres";
     static final Acknowledgers ALONE = new Acknowledgers(List.of(), 0);
 
-    /** As in PostgreSQL's manual, except that a reader never sees half a file. */
+    /** Archive settings as in PostgreSQL's manual, except that a reader never sees half a file. */
     static final String ARCHIVE = """
             archive_mode = on
             archive_command = 'test ! -f @ARCHIVE@/%f && cp %p @ARCHIVE@/new.$$ && mv @ARCHIVE@/new.$$ @ARCHIVE@/%f'
@@ -100,7 +100,7 @@ abstract class PostgresqlCopies {
         }
     }
 
-    /** The first node has the data, and the others copy it. */
+    /** Sets up replication: the first node has the data, and the others copy it. */
     void begin(Node first, Node... others) throws Exception {
         Services.run(USER, List.of("cp", "-a", original.toString(), first.data.toString()));
         Files.writeString(
@@ -140,7 +140,7 @@ abstract class PostgresqlCopies {
         assertThat(node.lead().position().epoch()).isEqualTo(term);
     }
 
-    /** Until the primary says that its commits wait for this standby. */
+    /** Waits until the primary says that its commits wait for this standby. */
     void waitFor(Node primary, Node standby) {
         acknowledgers = new Acknowledgers(List.of(standby.name), 1);
         eventually().until(() -> primary.lead().acknowledgers(), acknowledgers::equals);
@@ -233,7 +233,7 @@ abstract class PostgresqlCopies {
             return ((Replicable) ownKit).lead(context());
         }
 
-        /** Of a standby, as {@code ark data restart} does it. */
+        /** Restarts a standby, as {@code ark data restart} does. */
         ContractContext restart() throws KitException {
             replicable.unfollow(context());
             return follow();
@@ -243,7 +243,7 @@ abstract class PostgresqlCopies {
             Files.writeString(data.resolve("postgresql.conf"), lines + "\n", StandardOpenOption.APPEND);
         }
 
-        /** As an administrator or a cron job does them on every server. */
+        /** Runs statements that an administrator or a cron job runs on every server. */
         void runRoutineStatements() throws Exception {
             ask("checkpoint; select pg_reload_conf(), pg_stat_reset(), pg_database_size('postgres')");
         }
@@ -254,7 +254,7 @@ abstract class PostgresqlCopies {
             return context;
         }
 
-        /** A standby does this when it connects, before it receives any WAL. */
+        /** Copies the primary's timeline history, as a standby does when it connects, before it receives any WAL. */
         void fetchHistory(Node primary) throws Exception {
             Services.run(USER, List.of("cp", primary.data + "/pg_wal/00000003.history", data + "/pg_wal/"));
         }

@@ -25,7 +25,7 @@ class PostgresqlCopiesTest extends PostgresqlCopies {
     private static final int PAGE = 8192;
     private static final int SEGMENT = 1 << 20;
 
-    /** Of the 100 that initdb allows. */
+    /** Leaves one ordinary session of the 100 that initdb allows. */
     private static final String ONE_ORDINARY_SESSION = "superuser_reserved_connections = 99";
 
     /** Fills the WAL up to a border; the next record would follow the header there. A message takes 55 bytes more than its text. */

@@ -323,7 +323,7 @@ class PostgresqlReplicationTest {
         assertThat(b.own.resolve("replaced/PG_VERSION")).exists();
     }
 
-    /** As in the manual: the first node has the data and is trusted once, and the others copy it. */
+    /** Sets up replication as in the manual: the first node has the data and is trusted once, and the others copy it. */
     private void begin(Node first, Node... others) throws Exception {
         first.install();
         kit.restore(first.member());

@@ -96,7 +96,7 @@ final class ReplicaSet {
         }
     }
 
-    /** From now on the node runs this version of the kit. */
+    /** Makes the node run this version of the kit. */
     void install(String node, RecoveryKit version) {
         otherKits.put(node, version);
     }
@@ -128,7 +128,7 @@ final class ReplicaSet {
         return actions.computeIfAbsent(node, _ -> new ArrayList<>());
     }
 
-    /** Of the node's last action. */
+    /** The warnings of the node's last action. */
     List<String> warnings(String node) {
         return actionsOn(node).getLast().warnings();
     }
@@ -211,7 +211,7 @@ final class ReplicaSet {
         replicable(node).follow(context(node, false, true));
     }
 
-    /** Until the primary sees exactly these standbys, and they have everything that it has now. */
+    /** Waits until the primary sees exactly these standbys, and they have everything that it has now. */
     void awaitFollowing(String... standbys) throws Exception {
         long end = lead().position().offset();
         await().pollInSameThread()

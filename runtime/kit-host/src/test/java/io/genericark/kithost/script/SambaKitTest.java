@@ -163,7 +163,7 @@ class SambaKitTest extends FileServerContract {
         }
     }
 
-    /** In the share and the state directory, by any process. */
+    /** The files that any process has open in the share and the state directory. */
     private String openFiles() throws Exception {
         String list = "ls -l /proc/[0-9]*/fd /proc/[0-9]*/cwd 2>/dev/null | grep -F -e \"$0\" -e \"$1\"; :";
         return Services.run("root", List.of("sh", "-c", list, share().toString(), parameter("state-directory")));

@@ -149,7 +149,7 @@ abstract class SampleKitContract extends RecoveryKitContract {
         return parameters(open(Files.createDirectory(directory.resolve("second"))), FreePort.next());
     }
 
-    /** Has the process id of the service, if its processes do not keep the environment that they were started with. */
+    /** The file with the service's process id, if its processes do not keep the environment that they were started with. */
     Optional<Path> pidFile() {
         return Optional.empty();
     }

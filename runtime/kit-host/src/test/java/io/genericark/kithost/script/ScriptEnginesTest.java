@@ -107,7 +107,7 @@ class ScriptEnginesTest {
         return refused;
     }
 
-    /** One more context is the spare one. */
+    /** Waits until the files have this many open contexts, not counting the spare one. */
     private static void awaitContextsOfFiles(int expected) {
         await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(

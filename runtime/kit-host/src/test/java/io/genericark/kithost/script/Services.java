@@ -34,12 +34,12 @@ final class Services {
         requireFile(program, debianPackage);
     }
 
-    /** For a service of this machine that the test would disturb. */
+    /** Requires that this machine does not run a service that the test would disturb. */
     static void needNo(Path socket, String why) {
         require(!Files.exists(socket), why);
     }
 
-    /** These kits mount, and start programs as another user. */
+    /** Requires root, because these kits mount, and start programs as another user. */
     static void needRoot() {
         requireRoot();
     }

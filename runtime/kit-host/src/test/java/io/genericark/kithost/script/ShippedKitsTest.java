@@ -87,7 +87,7 @@ class ShippedKitsTest {
         }
     }
 
-    /** On a busy machine, the first start of a script engine may time out; the load is then retried. */
+    /** Whether no load is left to retry. On a busy machine, the first start of a script engine may time out. */
     private static boolean isDecided(ShippedKits shipped) {
         return shipped.load(_ -> false, _ -> {}, _ -> {}).isEmpty();
     }

@@ -24,7 +24,7 @@ interface CheckPort {
     CompletableFuture<FromHost.Finished> inspect(
             KitAction action, Resource resource, Map<String, String> parameters, long timeoutMillis);
 
-    /** Has the fencing kit check whether this node could shut another one down. */
+    /** Asks the fencing kit to check whether this node could shut another one down. */
     CompletableFuture<FromHost.Finished> checkFencing(FencingSettings settings, NodeId target);
 
     /** Proposes the command, without a guarantee that it reaches the log. */

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Has the kits of this node's services check the copies of their data, and reports changes to the cluster. For one thread; blocks. */
+/** Asks the kits of this node's services to check the copies of their data, and reports changes to the cluster. For one thread; blocks. */
 public record DataMonitor(NodeId self, CheckPort outside) {
     static final Duration INTERVAL = Duration.ofSeconds(3);
 
@@ -101,7 +101,7 @@ public record DataMonitor(NodeId self, CheckPort outside) {
         return Optional.empty();
     }
 
-    /** A kit does not know which nodes its resource is extended to. */
+    /** The reported copies on the nodes that the resource is extended to, which a kit does not know. */
     private static SortedMap<NodeId, DataCopy> copies(Resource resource, List<DataCheck.Copy> reported) {
         var copies = new TreeMap<NodeId, DataCopy>();
         for (var node : resource.priorities().keySet()) {

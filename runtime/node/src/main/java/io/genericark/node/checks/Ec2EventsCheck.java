@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 record Ec2EventsCheck(InstanceMetadata metadata, InstantSource clock) implements HealthCheck {
     static final String NAME = "ec2-events";
 
-    /** The metadata may keep an event after its end. It is ignored after this time. */
+    /** How long after its end an event is ignored, because the metadata may still keep it. */
     private static final Duration LINGERS = Duration.ofHours(1);
 
     private static final DateTimeFormatter EVENT_TIME =

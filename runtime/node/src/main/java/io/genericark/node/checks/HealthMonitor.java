@@ -58,7 +58,7 @@ final class HealthMonitor {
         private boolean hasTimedOut;
         private Streak streak = Streak.NONE;
 
-        /** Why it has no result; empty when it has one. */
+        /** Why the check has no result; empty when it has one. */
         private String silence = "";
 
         /** What the check itself advises about that; mostly empty. */
@@ -91,7 +91,7 @@ final class HealthMonitor {
         filter = new HealthFilter(settings.hold().toNanos(), Safeguard.ALL);
     }
 
-    /** Also needed without any check, to end a verdict from before. */
+    /** Runs the due checks and updates the verdict. It must be called even without any check, to end an earlier verdict. */
     void tick() {
         var state = outside.state();
         var own = state.nodes().get(self);

@@ -129,7 +129,7 @@ public final class MoveGate implements Ports.Log {
         };
     }
 
-    /** This attempt, if it waits for the checks of this node; otherwise null. */
+    /** The planned move with this start index, if it waits for the checks of this node; otherwise null. */
     private @Nullable PlannedMove gated(ClusterState cluster, Tag tag, long since) {
         var placement = cluster.placements().get(tag);
         var move = placement == null ? null : placement.move();

@@ -33,7 +33,7 @@ final class PingCheck implements HealthCheck {
     private static final int REQUESTS = 3;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** A resolver behind a dead gateway would take much longer to give up. */
+    /** The time limit of a name lookup. A resolver behind a dead gateway would take much longer to give up. */
     private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(2);
 
     private final List<List<PingHost>> entries;

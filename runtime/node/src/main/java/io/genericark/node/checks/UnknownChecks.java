@@ -66,7 +66,10 @@ final class UnknownChecks {
                 && node.mode() != NodeMode.MAINTENANCE;
     }
 
-    /** Without the check's own reason, which the resource shows, and which may differ each time. */
+    /**
+     * The problem of a resource whose checks stay inconclusive. It omits the check's own reason, which the resource shows,
+     * and which may differ each time.
+     */
     private Diagnostic problem(Resource resource) {
         return Diagnostic.error(
                 Message.of(MessageId.NOT_MONITORED, resource.tag()),

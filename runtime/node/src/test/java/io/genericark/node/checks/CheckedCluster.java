@@ -55,7 +55,7 @@ final class CheckedCluster {
     long shortestRunMillis = 1;
     long longestRunMillis = 3_000;
 
-    /** False for nodes as in 0.4.0, which confirm every move at once. */
+    /** Whether nodes check before they confirm a move. False for nodes as in 0.4.0, which confirm every move at once. */
     boolean isGated = true;
 
     private final PriorityQueue<Task> agenda =

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UnitsCheckTest {
-    /** Its resource {@code web} has the kit {@code systemd:web}. */
+    /** A cluster whose resource {@code web} has the kit {@code systemd:web}. */
     private final ClusterState state =
             new CheckedCluster(0, Duration.ZERO, List.of(CheckedCluster.A, CheckedCluster.B)).state();
 

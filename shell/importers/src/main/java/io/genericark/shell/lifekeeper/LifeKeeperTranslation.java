@@ -133,7 +133,7 @@ public final class LifeKeeperTranslation {
         return resource;
     }
 
-    /** The info string has the machine, its interface, the address, and the mask in hexadecimal digits. */
+    /** Translates an IP resource. Its info string has the machine, its interface, the address, and the mask in hexadecimal digits. */
     private TranslatedResource address(ListedResource listed) {
         var resource = draft.add(listed.tag, "ip-address", listed.line);
         var address = listed.id.replaceFirst("^IP-", "");

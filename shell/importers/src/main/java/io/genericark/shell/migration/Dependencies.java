@@ -18,7 +18,7 @@ public final class Dependencies {
         edges.add(new Edge(parent, child));
     }
 
-    /** In the order in which they were added. */
+    /** The dependencies, in the order in which they were added. */
     List<Edge> edges() {
         return List.copyOf(edges);
     }

@@ -146,12 +146,12 @@ public final class Draft {
         return tag;
     }
 
-    /** In the order in which they were added. */
+    /** The resources, in the order in which they were added. */
     public List<TranslatedResource> resources() {
         return List.copyOf(resources.values());
     }
 
-    /** In the order of their first resources. */
+    /** The hierarchies, in the order of their first resources. */
     public List<Set<TranslatedResource>> hierarchies() {
         var seen = new HashSet<TranslatedResource>();
         var hierarchies = new ArrayList<Set<TranslatedResource>>();

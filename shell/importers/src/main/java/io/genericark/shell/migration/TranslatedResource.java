@@ -24,7 +24,7 @@ public final class TranslatedResource {
     /** The priority of each node, the best one first. Empty for all nodes. */
     public final Map<String, Integer> nodes = new LinkedHashMap<>();
 
-    /** By name, or by node and name: {@code node-a/port}. */
+    /** The parameters by name, or by node and name: {@code node-a/port}. */
     public final Map<String, String> parameters = new LinkedHashMap<>();
 
     public final Map<String, String> policies = new LinkedHashMap<>();

@@ -90,7 +90,7 @@ public final class TranslationText {
         command.lines().forEach(this::comment);
     }
 
-    /** Always one line: what the imported file contains must not become a command. */
+    /** Adds a comment, always on one line: what the imported file contains must not become a command. */
     private void comment(String text) {
         lines.add("# " + text.replaceAll("[\\p{Cntrl}\\v]", " "));
     }

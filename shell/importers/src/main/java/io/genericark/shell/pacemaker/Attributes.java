@@ -37,7 +37,7 @@ record Attributes(List<Entry> entries, Consumer<Pair> undecided) {
 
     record Entry(Pair pair, Truth applies) {}
 
-    /** These pairs, and then those of the other sets. */
+    /** A copy in which the pairs of the weaker sets follow these. */
     Attributes then(Attributes weaker) {
         return new Attributes(
                 Stream.concat(entries.stream(), weaker.entries.stream()).toList(), undecided);

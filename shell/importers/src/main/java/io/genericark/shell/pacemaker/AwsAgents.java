@@ -10,7 +10,7 @@ import java.util.Set;
 
 /** Translates one primitive with an AWS agent of resource-agents into the kits that do the same. For one use. */
 final class AwsAgents {
-    /** These only say how the agent calls AWS. */
+    /** The parameters that only say how the agent calls AWS. */
     private static final Set<String> CLIENT_SETTINGS = Set.of(
             "awscli", "auth_type", "profile", "api_delay", "monapi", "lookup_type", "curl_retries", "curl_sleep");
 

@@ -86,7 +86,7 @@ final class Cib {
 
     // ---- resources ------------------------------------------------------------------------------------------------
 
-    /** All of them, also those in groups and clones. */
+    /** All primitives, including those in groups and clones. */
     Stream<XmlElement> primitives() {
         return section("resources").stream().flatMap(Cib::primitives);
     }
@@ -100,7 +100,7 @@ final class Cib {
         return find(primitive.get("template")).orElse(primitive);
     }
 
-    /** Such as {@code ocf:heartbeat:IPaddr2} or {@code systemd:nginx}. */
+    /** The full name of a primitive's agent, such as {@code ocf:heartbeat:IPaddr2} or {@code systemd:nginx}. */
     String agentName(XmlElement primitive) {
         var agent = agent(primitive);
         var provider = agent.get("provider");
@@ -143,14 +143,14 @@ final class Cib {
         return new Rules.Subject(resource.id(), agent(resource), null, "", 0);
     }
 
-    /** Those of the resource and its template, then those of its group or clone, and then the defaults. */
+    /** A resource's meta attributes: its own and its template's, then those of its group or clone, and then the defaults. */
     Attributes meta(XmlElement resource) {
         var own = attributes(META, subject(resource), withTemplate(resource));
         var parent = parents.get(resource);
         return (parent == null ? own : own.then(meta(parent))).then(defaults("rsc_defaults", subject(resource)));
     }
 
-    /** Those of the primitive and its template, and then those of its group or clone. */
+    /** A primitive's parameters: its own and its template's, and then those of its group or clone. */
     Attributes parameters(XmlElement primitive) {
         return parameters(primitive, subject(primitive));
     }
@@ -163,7 +163,7 @@ final class Cib {
         return attributes(PARAMETERS, subject, owners);
     }
 
-    /** Those of {@code rsc_defaults} or {@code op_defaults}. */
+    /** The attributes of {@code rsc_defaults} or {@code op_defaults}. */
     Attributes defaults(String section, Rules.Subject subject) {
         var former = new ArrayList<Attributes.Entry>();
         for (var option : FORMER_OPTIONS) {
@@ -217,7 +217,7 @@ final class Cib {
         return List.of("true", "yes", "on", "1", "y").contains(value.toLowerCase(Locale.ROOT));
     }
 
-    /** For attributes that are true by default. */
+    /** Whether a value is set and not true, for attributes that are true by default. */
     static boolean isFalse(String value) {
         return !value.isEmpty() && !isTrue(value);
     }

@@ -44,7 +44,7 @@ final class CibLocations {
             }
         }
 
-        /** In an opt-in cluster, a resource may run only on nodes that a constraint names. */
+        /** The score of a node. In an opt-in cluster, a resource may run only on nodes that a constraint names. */
         long of(String node) {
             return nodes.isExcluded(node) || (exclusive != null && !exclusive.contains(node))
                     ? -Score.INFINITY
@@ -146,7 +146,7 @@ final class CibLocations {
                 .filter(location -> ids.contains(location.resource()) && !hasExpired(location.element()));
     }
 
-    /** Those of all locations, with the node attributes that the rules know now. */
+    /** The effects of all locations, with the node attributes that the rules know now. */
     List<Effect> effects() {
         return locations.stream().map(this::effect).toList();
     }

@@ -108,7 +108,7 @@ final class CibNodes {
         }
     }
 
-    /** In the order of the document. */
+    /** The names of the nodes, in the order of the document. */
     Set<String> names() {
         return Collections.unmodifiableSet(names);
     }

@@ -50,7 +50,7 @@ final class ConstraintPairs {
         }
     }
 
-    /** Both the members of a set and the sets start in the order of the document. */
+    /** Adds the pairs of an order constraint. Both the members of a set and the sets start in the order of the document. */
     private void orders(XmlElement source, List<XmlElement> sets) {
         if (sets.isEmpty()) {
             var action = source.get("first-action", "start");
@@ -118,7 +118,7 @@ final class ConstraintPairs {
         }
     }
 
-    /** With a negative score, each member avoids all members before it. */
+    /** Adds the colocations within one set. With a negative score, each member avoids all members before it. */
     private void within(XmlElement source, XmlElement set) {
         var score = Score.of(set.get("score", source.get("score")));
         var isReversed = score > 0 && set.get("ordering").equals("listed");

@@ -18,7 +18,7 @@ record DateExpressions(Instant now) {
             .parseDefaulting(ChronoField.HOUR_OF_DAY, 0)
             .toFormatter(Locale.ROOT);
 
-    /** It is known only if it stays the same from now on. */
+    /** Evaluates a date expression. Its value is known only if it stays the same from now on. */
     Truth evaluate(XmlElement expression) {
         var start = expression.get("start");
         var end = expression.get("end");
@@ -39,7 +39,10 @@ record DateExpressions(Instant now) {
         return List.of(comparison, "in_range").contains(expression.get("operation", "in_range"));
     }
 
-    /** False for a date that cannot be read. The old cluster's time zone is unknown, so a local time has to be over everywhere. */
+    /**
+     * Whether a date has passed; false if it cannot be read. The old cluster's time zone is unknown, so a local time has to
+     * be over everywhere.
+     */
     private boolean hasPassed(String date) {
         try {
             var parsed = DATE.parse(date.strip());

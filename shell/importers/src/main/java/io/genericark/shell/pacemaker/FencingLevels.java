@@ -85,7 +85,7 @@ record FencingLevels(Cib cib, CibNodes nodes, List<FenceDevice> devices) {
                                 .orElse(true));
     }
 
-    /** All of them have to succeed. None if one of them is disabled. */
+    /** The devices of a level, all of which have to succeed. Empty if one of them is disabled. */
     private List<FenceDevice> devices(XmlElement level) {
         var ids = Set.copyOf(List.of(level.get("devices").split("\\s*,\\s*", -1)));
         var found = devices.stream()

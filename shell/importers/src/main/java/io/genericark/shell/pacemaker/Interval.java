@@ -14,7 +14,7 @@ final class Interval {
 
     private Interval() {}
 
-    /** In milliseconds; empty if it cannot be read. */
+    /** Parses an interval to milliseconds; empty if it cannot be read. */
     static OptionalLong millis(String text) {
         var found = WRITTEN.matcher(text);
         if (!found.matches()) {
@@ -39,7 +39,7 @@ final class Interval {
         }
     }
 
-    /** As policies are written. */
+    /** Formats a duration as policies are written. */
     static String text(long millis) {
         return millis % 1_000 == 0 ? millis / 1_000 + "s" : millis + "ms";
     }

@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
  */
 final class KnownNames {
     enum Effect {
-        /** It changes nothing that the cluster does, or says what this cluster does anyway. */
+        /** The setting changes nothing that the cluster does, or says what this cluster does anyway. */
         NONE,
         /** The cluster may behave differently without it, but starts nothing that Pacemaker would not. */
         MINOR,
-        /** It may forbid something. */
+        /** The setting is unknown, and may forbid something. */
         UNKNOWN
     }
 
@@ -59,7 +59,7 @@ final class KnownNames {
         return Set.copyOf(List.of(text.strip().split("\\s+", -1)));
     }
 
-    /** Of an element, or of an attribute in XML. */
+    /** The effect of an XML element or attribute. */
     static Effect of(String name, String value) {
         var pair = name + "=" + value.toLowerCase(Locale.ROOT);
         if (WITHOUT_EFFECT.contains(name) || WITHOUT_EFFECT.contains(pair)) {
@@ -68,7 +68,7 @@ final class KnownNames {
         return MINOR.contains(name) || MINOR.contains(pair) ? Effect.MINOR : Effect.UNKNOWN;
     }
 
-    /** Of a cluster option or a meta attribute. */
+    /** The effect of a cluster option or a meta attribute. */
     static Effect ofPair(String name, String value) {
         return OF_PACEMAKER.matcher(name).matches() ? of(name, value) : Effect.MINOR;
     }

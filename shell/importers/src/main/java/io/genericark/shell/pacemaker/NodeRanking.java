@@ -81,7 +81,7 @@ final class NodeRanking {
         draft.set(command, List.copyOf(about));
     }
 
-    /** The policy {@code avoid} would win against any priority. */
+    /** Whether both resources prefer the same node. The policy {@code avoid} would then win against any priority. */
     private boolean isOutweighed(Apart apart) {
         return apart.dependent().nodes.size() > 1 && best(apart.dependent()).equals(best(apart.primary()));
     }
@@ -142,7 +142,11 @@ final class NodeRanking {
         }
     }
 
-    /** @param scores those of the nodes, the best one first */
+    /**
+     * Sets the switchback policy if Pacemaker would move the hierarchy back.
+     *
+     * @param scores the scores of the nodes, the best one first
+     */
     private void switchback(Set<TranslatedResource> hierarchy, List<Long> scores) {
         if (scores.size() < 2) {
             return;

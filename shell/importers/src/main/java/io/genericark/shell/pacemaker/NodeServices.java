@@ -52,7 +52,7 @@ final class NodeServices {
     private final Cib cib;
     private final CibLocations locations;
 
-    /** By the id of the clone, and by that of everything in it. */
+    /** The services, by the id of the clone and by that of everything in it. */
     private final Map<String, Service> services = new LinkedHashMap<>();
 
     private final List<Map.Entry<Service, Service>> needs = new ArrayList<>();
@@ -275,7 +275,7 @@ final class NodeServices {
         return unit;
     }
 
-    /** As {@code systemd-escape --path --suffix=mount}. */
+    /** The mount unit of a directory, as {@code systemd-escape --path --suffix=mount} names it. */
     private static String mountUnit(String directory) {
         var path = directory.replaceAll("/+", "/").replaceAll("^/|/$", "");
         var name = new StringBuilder();
@@ -319,7 +319,7 @@ final class NodeServices {
         return String.join(", ", service.nodes());
     }
 
-    /** As the items of a list in {@code ark.conf}. */
+    /** Quotes texts as the items of a list in {@code ark.conf}. */
     private static String quoted(List<String> items) {
         return items.stream()
                 .map(item -> '"' + item.replace("\\", "\\\\") + '"')

@@ -53,7 +53,7 @@ record Obstacles(Cib cib) {
         return ofAgent(clone, primitive);
     }
 
-    /** The same for a primitive that is no clone. */
+    /** The obstacle to migrating a primitive that is not a clone, if there is one. */
     Optional<Step> ofPrimitive(XmlElement primitive) {
         var fileSystem = cib.parameters(primitive).peek().getOrDefault("fstype", "");
         return CLUSTER_FILE_SYSTEMS.contains(fileSystem)

@@ -24,7 +24,7 @@ final class PosixPattern {
 
     private PosixPattern() {}
 
-    /** Empty if the expression is invalid, or if Java could read it differently. */
+    /** Compiles a POSIX expression; empty if it is invalid, or if Java could read it differently. */
     static Optional<Pattern> compile(String expression) {
         var java = new StringBuilder();
         var previous = "";
@@ -53,7 +53,7 @@ final class PosixPattern {
         }
     }
 
-    /** Within brackets, only the hyphen is special: not the backslash, a bracket or an ampersand. */
+    /** Translates what is within brackets, where only the hyphen is special: not the backslash, a bracket or an ampersand. */
     private static Optional<String> members(String members) {
         var java = new StringBuilder();
         for (var member : MEMBER.matcher(members).results().toList()) {

@@ -71,7 +71,7 @@ record PromotableAgents(Cib cib) {
         return resource;
     }
 
-    /** It stays incomplete, because the kit takes over only one node's data. */
+    /** Translates a PostgreSQL agent. The result stays incomplete, because the kit takes over only one node's data. */
     private TranslatedResource postgresql(XmlElement primitive) {
         var given = cib.parameters(primitive);
         var resource = cib.draft.add(primitive.id(), "postgresql", primitive.line());

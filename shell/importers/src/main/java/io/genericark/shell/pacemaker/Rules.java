@@ -59,7 +59,7 @@ final class Rules {
         attributes.computeIfAbsent(attribute, _ -> new HashMap<>()).put(node, value);
     }
 
-    /** False for an attribute that only an agent sets, while the cluster runs. */
+    /** Whether the CIB has this node attribute. False for one that only an agent sets, while the cluster runs. */
     boolean isKnown(String attribute) {
         return attributes.containsKey(attribute);
     }
@@ -73,7 +73,7 @@ final class Rules {
         return evaluate(rule, Subject.CLUSTER) == Truth.NO;
     }
 
-    /** Those of the nodes for which a rule is true; empty if that is unknown for one of them. */
+    /** The nodes for which a rule is true; empty if that is unknown for one of them. */
     Optional<Set<String>> matching(XmlElement rule, Set<String> nodes) {
         var matching = new LinkedHashSet<String>();
         for (var node : nodes) {
@@ -132,7 +132,7 @@ final class Rules {
                 .orElse(Truth.UNKNOWN);
     }
 
-    /** Whoever depends on the result reports the rule. */
+    /** Marks a condition as read, and returns unknown. Whatever depends on the result reports the rule. */
     private static Truth unknown(XmlElement condition) {
         condition.cover();
         return Truth.UNKNOWN;
@@ -183,7 +183,7 @@ final class Rules {
         };
     }
 
-    /** Such as {@code 10G}. Versions of Pacemaker read it differently. */
+    /** Whether a text only begins with a number, such as {@code 10G}. Versions of Pacemaker read those differently. */
     private static boolean isPartlyANumber(String text) {
         return text.matches("\\s*[-+.]?\\d.*") && !text.matches(NUMBER);
     }

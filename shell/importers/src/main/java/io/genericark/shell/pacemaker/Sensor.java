@@ -15,7 +15,7 @@ record Sensor(String attribute, List<String> hosts, long each, String link) {
         return cib.agentName(primitive).matches("ocf:[^:]*:(ping|pingd|ethmonitor)");
     }
 
-    /** Empty for any other agent, and if its parameters do not say what it watches. */
+    /** The sensor that a primitive is; empty for any other agent, and if its parameters do not say what it watches. */
     static Optional<Sensor> of(Cib cib, XmlElement primitive) {
         if (!isSensor(cib, primitive)) {
             return Optional.empty();

@@ -21,7 +21,7 @@ import javax.xml.stream.XMLStreamReader;
  * finds the rest. For one thread.
  */
 final class XmlElement {
-    /** More than any CIB needs; deeper ones would exhaust the stack. */
+    /** The deepest nesting that is accepted: more than any CIB needs, and a deeper one would exhaust the stack. */
     private static final int DEEPEST = 100;
 
     private final String name;

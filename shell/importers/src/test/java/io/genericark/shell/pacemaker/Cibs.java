@@ -20,7 +20,7 @@ public final class Cibs {
 
     private Cibs() {}
 
-    /** At noon UTC on 1 June 2025. */
+    /** Translates a CIB at noon UTC on 1 June 2025. */
     public static Translation translate(String xml) throws UnreadableConfigurationException {
         return CibTranslation.of(xml, Instant.parse("2025-06-01T12:00:00Z"));
     }
