@@ -130,7 +130,7 @@ public final class GuardMain {
             output.answer(new Answer.Refused("standard input: " + e));
             orders.add(new Order.Will(LastWill.NONE)); // the node may be alive
         } finally {
-            output.markNodeGone();
+            output.nobodyHears();
             orders.add(new Order.InputEnded());
         }
     }

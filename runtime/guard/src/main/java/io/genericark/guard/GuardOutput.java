@@ -43,7 +43,7 @@ final class GuardOutput {
     }
 
     /** The node is gone; notices are kept for its next start. */
-    void markNodeGone() {
+    void nobodyHears() {
         heard = false;
     }
 

@@ -46,13 +46,13 @@ final class LoginWatch {
     }
 
     private void watch() {
-        while (keepWatching()) {
+        while (goesOn()) {
             scopes.bringBack();
             LockSupport.parkNanos(BETWEEN_CHECKS_NANOS);
         }
     }
 
-    private synchronized boolean keepWatching() {
+    private synchronized boolean goesOn() {
         watching = children > 0 || isRescanPending || Boottime.nanos() < endNanos;
         isRescanPending = false;
         return watching;

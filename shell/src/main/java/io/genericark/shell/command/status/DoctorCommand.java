@@ -143,7 +143,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
                 .filter(problem -> subject == null
                         || Hierarchies.of(state, tag()).members().contains(new Tag(problem.subject())))
                 .forEach(problem ->
-                        printErr(problem.severity() == Severity.INFO ? "note: {}" : "warning: {}", problem.message()));
+                        tell(problem.severity() == Severity.INFO ? "note: {}" : "warning: {}", problem.message()));
         return exit.code();
     }
 
@@ -249,7 +249,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
             if (config != null) {
                 throw Exit.USAGE.failure("{} cannot be used. Next: ark config check {}", file, file);
             }
-            printErr("note: {} cannot be used, so the defaults apply", file);
+            tell("note: {} cannot be used, so the defaults apply", file);
             return Optional.empty();
         }
     }
@@ -285,7 +285,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
             if (isLocal || e.exit() == Exit.INTERRUPTED) {
                 throw e;
             }
-            printErr(
+            tell(
                     "warning: {} was not checked now, so only its last results are shown: {}",
                     node.in(snapshot),
                     e.message());

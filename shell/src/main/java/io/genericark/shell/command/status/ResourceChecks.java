@@ -15,7 +15,7 @@ record ResourceChecks(Ark ark, CheckedNode node, Tag tag) {
         var on = node.in(snapshot);
         var seen = node.inspect(ark, snapshot, tag, Inspection.PREFLIGHT, "run a preflight");
         ark.print(
-                () -> ark.translate("{} on {}", tag, on) + ": "
+                () -> ark.say("{} on {}", tag, on) + ": "
                         + Inspections.textOfPreflight(seen, ark.page().language())
                         + FindingsText.of(seen.findings(), ark.page()),
                 () -> Inspections.document(snapshot, on, seen),
@@ -28,10 +28,10 @@ record ResourceChecks(Ark ark, CheckedNode node, Tag tag) {
         var on = node.in(snapshot);
         var seen = node.inspect(ark, snapshot, tag, Inspection.PLAN, "plan");
         ark.print(
-                () -> ark.translate("{} on {}", tag, on) + ": "
+                () -> ark.say("{} on {}", tag, on) + ": "
                         + Inspections.text(seen, ark.page().language())
                         + (seen.outcome().equals("OK") && seen.lines().isEmpty()
-                                ? ark.translate("nothing would change") + "\n"
+                                ? ark.say("nothing would change") + "\n"
                                 : ""),
                 () -> Inspections.document(snapshot, on, seen),
                 seen::lines);
