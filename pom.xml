@@ -82,15 +82,18 @@
     <ark.excluded.its>!smoke</ark.excluded.its>
     <!-- registers UntaggedProcessCheck -->
     <ark.process.check>true</ark.process.check>
-    <!-- format check, Error Prone and NullAway -->
+    <!-- format check, Error Prone, NullAway, and the compatibility of plugin-api -->
     <ark.lint.skip>true</ark.lint.skip>
     <!-- class-data archives, which pay only when tests start many processes -->
     <ark.training.skip>true</ark.training.skip>
+    <!-- the end-to-end tests that run one at a time; level 1 has none, and searching for them takes seconds -->
+    <ark.serial.its.skip>true</ark.serial.its.skip>
 
     <!-- Annotation processing costs time, so it is off. A module with a kit sets "full", for the index of its @Extension. -->
     <ark.proc>none</ark.proc>
 
     <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs><!-- Failsafe does not read skipTests -->
     <!-- Tests end before better code pays; but for the simulation, whose module takes this back. -->
     <ark.test.compiler>-XX:TieredStopAtLevel=1</ark.test.compiler>
     <!-- Variables of the caller that no test sees. Names only, without spaces: Surefire takes no patterns. -->
@@ -113,6 +116,7 @@
 
     <!-- the JDKs of this machine, as the toolchains plugin finds them -->
     <ark.jdks>${maven.multiModuleProjectDirectory}/target/jdks.xml</ark.jdks>
+    <ark.select-jdk.phase>initialize</ark.select-jdk.phase>
   </properties>
 
   <dependencyManagement>
@@ -319,7 +323,7 @@
           </execution>
           <execution>
             <id>select-jdk</id>
-            <phase>initialize</phase>
+            <phase>${ark.select-jdk.phase}</phase>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
@@ -392,6 +396,7 @@
         <ark.process.check>false</ark.process.check>
         <ark.lint.skip>false</ark.lint.skip>
         <ark.training.skip>${skipTests}</ark.training.skip>
+        <ark.serial.its.skip>${skipITs}</ark.serial.its.skip>
         <rpm.skip>true</rpm.skip>
       </properties>
       <modules>
@@ -404,8 +409,10 @@
       <properties>
         <ark.excluded.tests>safety | !long</ark.excluded.tests>
         <ark.excluded.its>safety | !long</ark.excluded.its>
+        <ark.threads>0</ark.threads>
         <ark.process.check>false</ark.process.check>
         <ark.training.skip>${skipTests}</ark.training.skip>
+        <ark.serial.its.skip>${skipITs}</ark.serial.its.skip>
       </properties>
       <modules>
         <module>testbed/interleavings</module>
@@ -421,6 +428,7 @@
         <ark.process.check>false</ark.process.check>
         <ark.lint.skip>false</ark.lint.skip>
         <ark.training.skip>${skipTests}</ark.training.skip>
+        <ark.serial.its.skip>${skipITs}</ark.serial.its.skip>
       </properties>
       <modules>
         <module>testbed/interleavings</module>
@@ -451,6 +459,7 @@
       <properties>
         <ark.excluded.its>nothing</ark.excluded.its>
         <ark.training.skip>${skipTests}</ark.training.skip>
+        <ark.serial.its.skip>${skipITs}</ark.serial.its.skip>
       </properties>
     </profile>
     <profile>
@@ -476,28 +485,20 @@
       </properties>
     </profile>
     <profile>
-      <!-- On another JDK than 25, Maven starts javac for each module, which is done before better code pays. -->
-      <id>forked-javac</id>
+      <!-- On another JDK than 25, Maven cannot compile in its own process. .mvn/javac has one process for all modules. -->
+      <id>compile-server</id>
       <activation>
         <jdk>!25</jdk>
+        <os>
+          <name>Linux</name>
+        </os>
       </activation>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseSerialGC</arg>
-                  <arg>-J-Xms256m</arg>
-                </compilerArgs>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
+      <properties>
+        <maven.compiler.fork>true</maven.compiler.fork>
+        <maven.compiler.executable>${maven.multiModuleProjectDirectory}/.mvn/javac</maven.compiler.executable>
+        <!-- after the compilations, which would each warn that they ignore the toolchain -->
+        <ark.select-jdk.phase>process-test-classes</ark.select-jdk.phase>
+      </properties>
     </profile>
     <profile>
       <!-- mvn -Ppackages: build/packages/ gets what people install. Runs no tests. -->

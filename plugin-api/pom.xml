@@ -118,6 +118,7 @@
           </execution>
         </executions>
         <configuration>
+          <skip>${ark.lint.skip}</skip>
           <newVersion>
             <file>
               <path>${project.build.directory}/${project.build.finalName}.jar</path>

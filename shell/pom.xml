@@ -33,6 +33,13 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <forkCount>2</forkCount><!-- the rest of the build waits for these tests -->
+        </configuration>
+      </plugin>
       <!-- the cluster in one process, on which the tests of the web page run -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

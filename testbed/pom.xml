@@ -76,6 +76,7 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
+              <skipITs>${ark.serial.its.skip}</skipITs>
               <forkCount>1</forkCount>
               <groups>alone</groups>
             </configuration>

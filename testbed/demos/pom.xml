@@ -32,6 +32,7 @@
           <testClassesDirectory>${project.basedir}/../target/test-classes</testClassesDirectory>
           <workingDirectory>${project.basedir}/..</workingDirectory>
           <groups>demos</groups>
+          <skipITs>${ark.serial.its.skip}</skipITs>
         </configuration>
       </plugin>
     </plugins>

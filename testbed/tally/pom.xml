@@ -11,7 +11,7 @@
   </parent>
   <artifactId>tally</artifactId>
   <name>tally</name>
-  <description>The last line of the build: how many tests and simulation seeds were executed.</description>
+  <description>The programs of the build: its last line, which counts the tests and simulation seeds, and its compile server.</description>
 
   <properties>
     <ark.tally.phase>verify</ark.tally.phase>
@@ -47,6 +47,7 @@
             <configuration>
               <executable>${ark.java}</executable>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/test/java/io/genericark/tally/Tally.java</argument>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${maven.build.timestamp}</argument>
