@@ -42,6 +42,7 @@ class ReleasedIT {
     }
 
     @Test
+    @org.junit.jupiter.api.Tag("long")
     void theCommandsMakeTheSameResources() throws Exception {
         try (var cluster = cluster()) {
             cluster.start();

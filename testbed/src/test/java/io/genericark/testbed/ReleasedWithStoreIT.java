@@ -60,6 +60,7 @@ class ReleasedWithStoreIT {
     }
 
     @Test
+    @Tag("long")
     void theCommandsMakeTheSameDefinition() throws Exception {
         try (var cluster = cluster()) {
             startEmpty(cluster);
@@ -73,6 +74,7 @@ class ReleasedWithStoreIT {
     }
 
     @Test
+    @Tag("long")
     void theExportedDefinitionIsApplied() throws Exception {
         assertMakesTheDefinition("apply", "export.ark");
     }

@@ -29,9 +29,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScenariosIT {
     private static final List<NodeId> NODES = List.of(new NodeId("node-a"), new NodeId("node-b"), new NodeId("node-c"));
 
-    @ParameterizedTest
-    @ValueSource(strings = {"route-table", "elastic-ip", "route53", "nlb"})
+    @Test
     @Tag("safety")
+    void theCommandsOfThePageLeadClientsToTheOwnerOfAVirtualIp() throws IOException {
+        assertPasses("route-table", "route-table.md");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"elastic-ip", "route53", "nlb"})
     void theCommandsOfThePageLeadClientsToTheOwnerAfterASwitchoverAndAfterItsDeath(String name) throws IOException {
         assertPasses(name, name + ".md");
     }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("ci")
 class RewordedSeedsTest {
     private static final int SEEDS = Math.ceilDiv(Integer.getInteger("ark.seeds", 2_000), 10);
+    private static final int FIRST_SEEDS = Math.ceilDiv(SEEDS, 5);
 
     /** Every command in the log of a seed, and the state at its end. */
     static final class Decisions implements Function<Long, List<String>> {
@@ -28,10 +29,20 @@ class RewordedSeedsTest {
 
     @Test
     void everySeedDecidesAsBeforeWhenEveryMessageIsReworded() throws ReflectiveOperationException {
+        assertDecideAsBefore(0, FIRST_SEEDS);
+    }
+
+    @Test
+    @Tag("long")
+    void soDoTheRemainingSeeds() throws ReflectiveOperationException {
+        assertDecideAsBefore(FIRST_SEEDS, SEEDS);
+    }
+
+    private static void assertDecideAsBefore(int from, int to) throws ReflectiveOperationException {
         var reworded = new RewordedCore().copyOf(Decisions.class);
         var kinds = List.of(0L, StorePlan.FIRST_SEED, CombinedPlan.FIRST_SEED, ReplicatedDatabase.FIRST_SEED);
 
-        for (var i = 0; i < SEEDS; i++) {
+        for (var i = from; i < to; i++) {
             var seed = kinds.get(i % kinds.size()) + i / kinds.size();
             var before = new Decisions().apply(seed);
             var after = reworded.apply(seed);

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -21,12 +21,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Every promise holds in every run. {@code -Dark.seeds=N} runs N seeds, and a quarter as many each with a store and with a {@link CombinedPlan}; or N
  * seeds that start with {@code ark.firstSeed}. It uses {@code ark.threads} threads (0: one for each core), and continues after failures. {@code -Dark.seed=N} replays one seed
- * and prints its trace. Level 1 of the tests runs the first 20 seeds and 2 combined ones. Levels 2 and 3 take turns with the other blocks.
+ * and prints its trace. Level 1 of the tests runs the first 20 seeds and 2 combined ones. Level 2 runs every tenth block of each kind of seed, and level 3 the rest.
  */
 class SimulationTest {
     private static final int BLOCK = 20;
     private static final int FIRST_BLOCKS = 1;
     private static final int FIRST_COMBINED = 2;
+    private static final int SAMPLE_STRIDE = 10;
     private static final SeedCount COUNT = new SeedCount();
     // worlds share nothing, so they can run in parallel
     private static final ExecutorService WORKERS = Executors.newFixedThreadPool(
@@ -43,24 +44,22 @@ class SimulationTest {
     @TestFactory
     @Tag("ci")
     @ExtendWith(IdlePriority.class)
-    Stream<DynamicTest> everyPromiseHoldsForHalfOfTheOtherSeeds() {
-        return everySecondBlock(0);
+    Stream<DynamicTest> everyPromiseHoldsForASampleOfTheOtherSeeds() {
+        return otherBlocks(Block::isSample);
     }
 
     @TestFactory
     @Tag("long")
     Stream<DynamicTest> everyPromiseHoldsForTheRemainingSeeds() {
-        return everySecondBlock(1);
+        return otherBlocks(block -> !block.isSample());
     }
 
-    private static Stream<DynamicTest> everySecondBlock(int first) {
+    private static Stream<DynamicTest> otherBlocks(Predicate<Block> isChosen) {
         if (Long.getLong("ark.seed") != null) {
             return Stream.empty();
         }
-        var others = Stream.concat(allBlocks().skip(FIRST_BLOCKS), combined(FIRST_COMBINED, Long.MAX_VALUE))
-                .toList();
-        return begin(
-                IntStream.iterate(first, i -> i < others.size(), i -> i + 2).mapToObj(others::get));
+        var others = Stream.concat(allBlocks().skip(FIRST_BLOCKS), combined(FIRST_COMBINED, Long.MAX_VALUE));
+        return begin(others.filter(isChosen));
     }
 
     private static Stream<Block> allBlocks() {
@@ -89,7 +88,8 @@ class SimulationTest {
     private static Stream<Block> blocks(long first, long seeds) {
         var end = first + seeds;
         return LongStream.range(0, Math.ceilDiv(seeds, BLOCK))
-                .mapToObj(b -> new Block(first + b * BLOCK, Math.min(end, first + (b + 1) * BLOCK)));
+                .mapToObj(b ->
+                        new Block(first + b * BLOCK, Math.min(end, first + (b + 1) * BLOCK), b % SAMPLE_STRIDE == 0));
     }
 
     private static int threads() {
@@ -97,7 +97,8 @@ class SimulationTest {
         return wanted > 0 ? wanted : Runtime.getRuntime().availableProcessors();
     }
 
-    private record Block(long from, long to) {
+    /** @param isSample whether level 2 runs it; the first block of each kind of seed is one */
+    private record Block(long from, long to, boolean isSample) {
         List<String> failures() {
             return LongStream.range(from, to)
                     .mapToObj(SimulationTest::failureOf)

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 /** A service leaves a node that has lost its gateway, and stays if all nodes have, whatever the phases and delays of their checks. */
 @Tag("ci")
 class MoveGateTest {
-    private static final int SEEDS = Integer.getInteger("ark.seeds", 60);
     private static final HealthCheck BROKEN = () -> {
         throw new IOException("the resolver is down");
     };
@@ -54,8 +53,12 @@ class MoveGateTest {
         return () -> isGatewayDown || cut.contains(node) ? Verdict.sick("no reply") : Verdict.healthy();
     }
 
+    int seeds() {
+        return 60;
+    }
+
     private void forEachSeed(Consumer<CheckedCluster> test) {
-        for (var seed = 0; seed < SEEDS; seed++) {
+        for (var seed = 0; seed < seeds(); seed++) {
             var cluster = cluster(seed);
             try {
                 test.accept(cluster);
