@@ -23,7 +23,7 @@ build() {
   local log=$home/build/build.log
   command -v mvn >/dev/null || { echo "ark: this is a source checkout and needs building, but mvn was not found. Install Maven 3.8 or newer."; exit 1; }
   echo "ark: building the checkout; Maven's output goes to $log"
-  cd "$home"
+  cd "$home" || exit
   if ! JAVA_HOME=$jdk mvn -B -T1C -DskipTests -Dmaven.test.skip=true -pl testbed -am package </dev/null 2>&1 | tee "$log" | show_progress; then
     grep -m 20 -F '[ERROR]' "$log" || tail -n 20 "$log"
     echo "ark: the build failed. Next: see $log"

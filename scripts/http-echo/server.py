@@ -6,7 +6,7 @@ address, port, node = sys.argv[1], int(sys.argv[2]), sys.argv[3]
 
 
 class Echo(http.server.BaseHTTPRequestHandler):
-    def do_GET(self):
+    def do_GET(self) -> None:
         body = (node + "\n").encode()
         self.send_response(200)
         self.send_header("Content-Type", "text/plain")
@@ -14,7 +14,7 @@ class Echo(http.server.BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(body)
 
-    def log_message(self, *_):
+    def log_message(self, *_: object) -> None:
         pass
 
 

@@ -5,7 +5,7 @@ import sys
 
 
 class Answer(socketserver.BaseRequestHandler):
-    def handle(self):
+    def handle(self) -> None:
         self.request.sendall(sys.argv[2].encode() + b"\n")
 
 

@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # it shares its variables with checklist
 # Sourced by checklist: an AWS account. Terraform keeps its state, and we our key, in $work.
 need terraform aws jq ssh scp curl ssh-keygen tar
 work=${CHECKLIST_HOME:-$HOME/.ark-live}
@@ -29,6 +30,7 @@ on() { # on ADDRESS COMMAND...
     -o ServerAliveInterval=2 -o ServerAliveCountMax=3 -o LogLevel=ERROR "$user@$address" "$(printf '%q ' "$@")"
 }
 at() { local address; address=$(own "$1" SSH); shift 2; on "$address" sudo env ARK_JAVA_HOME="$NODE_JAVA" /opt/ark/ark "$@"; }
+# shellcheck disable=SC2016 # the node expands it
 put() { on "$(own "$1" SSH)" sh -c 'printf "%s\n" "$0" > cluster.ark && echo "$PWD/cluster.ark"' "$2"; }
 
 up() {
@@ -90,7 +92,7 @@ who() {
     private-ip) on "$CLIENT_MAIN" curl -s --max-time 1 "http://$PRIVATE_IP:8080/" || true ;;
     cross-region)
       local client
-      for client in "$CLIENT_MAIN" "$CLIENT_FAR"; do echo "$(on "$client" curl -s --max-time 1 "http://$FAR_VIP:8080/" || echo nobody)"; done | sort -u ;;
+      for client in "$CLIENT_MAIN" "$CLIENT_FAR"; do printf '%s\n' "$(on "$client" curl -s --max-time 1 "http://$FAR_VIP:8080/" || echo nobody)"; done | sort -u ;;
     elastic-ip) curl -s --max-time 1 "http://$EIP:8080/" || true ;;
     nlb) on "$CLIENT_MAIN" curl -s --max-time 1 "http://$BALANCER/" || true ;;
     route53) on "$CLIENT_OTHER" curl -s --max-time 1 "http://web.$ZONE:8080/" || true ;;

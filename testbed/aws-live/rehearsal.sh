@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # it shares its variables with checklist
 # Sourced by checklist: aws-sim and four nodes on the loopback address, in a temporary directory.
 need aws jq curl shuf unshare
 REGION=ap-northeast-1 VIP=10.99.0.10 ZONE=ark-live.internal EIP_TAG=Name=ark-live-web LISTEN=127.0.0.1
@@ -18,6 +19,8 @@ own() { # own NODE NAME: a setting of that node
     *) jq -r ".regions[\"$(region "$1")\"].main.instances[\"$1\"].$2" "$work/sim.json" ;;
   esac
 }
+
+subnet() { jq -r ".regions[\"$REGION\"].main.subnets[\"$1\"]" "$work/sim.json"; }
 
 up() {
   "$root/ark" aws-sim --topology "$here/rehearsal.json" --variants DRY_RUN_CHECKS_PERMISSIONS_ONLY > "$work/sim.json" 2> "$work/sim.log" &
@@ -61,7 +64,7 @@ balancer() { # balancer VPC
     --health-check-interval-seconds 5 --health-check-timeout-seconds 4 --healthy-threshold-count 2 --unhealthy-threshold-count 2 \
     --query 'TargetGroups[].TargetGroupArn')
   load_balancer=$(aws_ elbv2 create-load-balancer --name web --type network --scheme internal \
-    --subnets $(jq -r ".regions[\"$REGION\"].main.subnets | [.[\"node-a\", \"node-b\"]] | join(\" \")" "$work/sim.json") \
+    --subnets "$(subnet node-a)" "$(subnet node-b)" \
     --query 'LoadBalancers[].LoadBalancerArn')
   aws_ elbv2 create-listener --load-balancer-arn "$load_balancer" --protocol TCP --port 80 \
     --default-actions "Type=forward,TargetGroupArn=$GROUP" >/dev/null
@@ -96,6 +99,7 @@ volume() {
   touch "$work"/dev/{nvme1n1,null,zero,random,urandom}
   ln -s /proc/self/fd "$work/dev/fd"
 }
+# shellcheck disable=SC2016 # the inner shell expands it
 with_volume=(unshare --map-root-user --mount sh -ec 'for name in null zero random urandom; do mount --bind /dev/$name "$0/dev/$name"; done
   mount --rbind "$0/dev" /dev; mount --bind "$0/block" /sys/block; exec "$@"' "$work")
 
@@ -125,7 +129,7 @@ who() {
     *) node=$("leads_$1") ;;
   esac
   port=$(own "$node" PORT)
-  [ -n "$port" ] && curl -s --max-time 1 "http://127.0.0.1:$port/" || true
+  [ -z "$port" ] || curl -s --max-time 1 "http://127.0.0.1:$port/" || true
 }
 
 down() {
@@ -133,6 +137,6 @@ down() {
   for each in $(marked "$work"); do kill -KILL "$each" 2>/dev/null || true; done
   if [ -n "$sim" ]; then kill "$sim" 2>/dev/null || true; fi
   wait 2>/dev/null || true
-  if [ $failures = 0 ]; then rm -rf "$work"; else echo "checklist: logs are kept in $work" >&2; fi
+  if [ "$failures" = 0 ]; then rm -rf "$work"; else echo "checklist: logs are kept in $work" >&2; fi
 }
 kept() { echo "checklist: everything runs on; endpoint $AWS_ENDPOINT_URL, files in $work" >&2; }

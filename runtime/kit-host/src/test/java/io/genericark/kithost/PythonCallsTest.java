@@ -53,7 +53,8 @@ class PythonCallsTest {
                 import json
                 kit = {'needs': ['exec', 'files', 'network', 'processes', 'secrets'], 'parameters': {'code': {}}}
                 def restore(ctx):
-                    ctx.warn(json.dumps(eval(ctx.param('code'), {'ctx': ctx})))
+                    ctx.warn(json.dumps(eval(ctx.param('code'), {'ctx': ctx, 'typed': typed})))
+                def typed(port: int): pass
                 def remove(ctx): pass
                 def deep_check(ctx): return {'health': 'failed', 'reason': 'stopped'}
                 def plan(ctx): return ['start it'] if ctx.dry_run else []
@@ -90,6 +91,7 @@ class PythonCallsTest {
                 "ctx.exec(['sh', '-c', 'pwd; echo $A; cat'], cwd='/usr', env={'A': 'b'}, input='c').stdout",
                 "\"/usr\\nb\\nc\"");
         all.put("ctx.exec(['sh', '-c', 'echo $P'], secret_env={'P': 'pg-replication'}).stdout", "\"***\\n\"");
+        all.put("typed.__annotations__['port'] is int", "true"); // the prelude's own annotations are texts
         all.put("ctx.exec(['sh', '-c', 'exit 3'])['exit_code']", "3");
         all.put("ctx.exec(['sleep', '600'], timeout=50).timed_out", "true");
         all.put("[ctx.peers[0].name, ctx.dry_run, ctx.longest_call]", "[\"node-b\", false, 1234]");

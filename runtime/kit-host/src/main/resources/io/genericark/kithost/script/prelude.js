@@ -1,5 +1,6 @@
 // The interface between a JavaScript kit and the kit-host. It passes only JSON texts, so that neither side can keep or
 // change an object of the other. `host(name, json)` returns {value} or {error: {kind, message, health}}.
+/* global Graal */
 (host, facts, kit) => {
   class KitError extends Error {
     constructor(kind, message, health) {
@@ -70,7 +71,8 @@
   // Python's spelling of a name is a mistake. Other names stay undefined, so that a kit can test for them.
   const spelling = new Proxy({}, {
     get(plain, name, self) {
-      const camel = typeof name === 'string' ? name.replace(/_([a-z])/g, (_, letter) => letter.toUpperCase()) : name;
+      if (typeof name !== 'string') return plain[name];
+      const camel = name.replace(/_([a-z])/g, (_, letter) => letter.toUpperCase());
       if (camel !== name && Object.hasOwn(self, camel)) throw new KitError('BROKEN', `ctx has no ${name}; write ctx.${camel}`);
       return plain[name];
     },

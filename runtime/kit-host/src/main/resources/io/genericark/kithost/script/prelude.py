@@ -2,11 +2,24 @@
 change an object of the other. `host(name, json)` returns {value} or {error: {kind, message, health}}. The same on
 GraalPy and on python3."""
 
+from __future__ import annotations
+
 import functools
 import json
 import os
 import sys
 import types
+
+TYPE_CHECKING = False  # importing typing would slow down the start of each context
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Mapping
+    from typing import Any
+
+    Call = Callable[..., Any]  # calls a function of the kit-host by its name
+    Host = Callable[[str, str], object]
+    Command = str | Iterable[object]
+    FileName = str | os.PathLike[str]
+    Texts = Mapping[str, str]
 
 MARGIN = 100  # milliseconds before the action times out, so that the kit's own message is reported
 VARIABLE_ARGUMENTS = 0x04  # the flag of a code object for *args
@@ -20,19 +33,19 @@ SILENCES = {"builtins.TimeoutError", "builtins.ConnectionResetError", "socket.ti
 class KitError(Exception):
     """Raised when the kit-host refuses a call; a kit can raise it to set the kind of its failure."""
 
-    def __init__(self, kind, message, health=None):
+    def __init__(self, kind: str, message: str, health: str | None = None) -> None:
         super().__init__(message)
         self.kind = kind
         self.health = health  # the result of a check that does not catch it
 
 
-class Fields(dict):
+class Fields(dict):  # type: ignore[type-arg]  # dict[...] needs Python 3.9
     """An answer of the kit-host, whose fields are also attributes: `result.ok`."""
 
-    def __init__(self, answer):
+    def __init__(self, answer: Mapping[str, object]) -> None:
         super().__init__((snake(name), value) for name, value in answer.items())
 
-    def __getattr__(self, name):
+    def __getattr__(self, name: str) -> Any:
         try:
             return self[name]
         except KeyError:
@@ -40,50 +53,50 @@ class Fields(dict):
 
 
 @functools.lru_cache(maxsize=256)  # each call converts the same names
-def snake(name):
+def snake(name: str) -> str:
     return "".join("_" + letter.lower() if letter.isupper() else letter for letter in name)
 
 
-def command(argv):
+def command(argv: Command) -> str | list[str]:
     return argv if isinstance(argv, str) else [str(word) for word in argv]
 
 
 class State:
     """The state that a resource keeps on this node."""
 
-    def __init__(self, call):
+    def __init__(self, call: Call) -> None:
         self._call = call
 
-    def get(self, name):
+    def get(self, name: str) -> Any:
         return self._call("state.get", name=name)
 
-    def set(self, name, value):
+    def set(self, name: str, value: object) -> None:
         if value is None:
             self.remove(name)
         else:
             self._call("state.set", name=name, value=value)
 
-    def remove(self, name):
+    def remove(self, name: str) -> None:
         self._call("state.remove", name=name)
 
 
 class Names:
     """Has every attribute; a function computes its value from the name."""
 
-    def __init__(self, make):
+    def __init__(self, make: Callable[[str], object]) -> None:
         self._make = make
 
-    def __getattr__(self, name):
+    def __getattr__(self, name: str) -> Any:
         if name.startswith("_"):
             raise AttributeError(name)
         return self._make(name)
 
 
-def operation_of(call, service, operation):
+def operation_of(call: Call, service: str, operation: str) -> Callable[..., Any]:
     """An AWS operation, as describe_route_tables or describeRouteTables. The answer uses the names of the AWS API."""
     name = "".join(word if at == 0 else word[:1].upper() + word[1:] for at, word in enumerate(operation.split("_")))
 
-    def run(arguments=None, **options):
+    def run(arguments: Mapping[str, object] | None = None, **options: object) -> Any:
         return call(
             "library", library="aws", service=service, operation=name, arguments=arguments or {}, options=options
         )
@@ -94,19 +107,19 @@ def operation_of(call, service, operation):
 class Log:
     """The log of the resource."""
 
-    def __init__(self, call):
+    def __init__(self, call: Call) -> None:
         self._call = call
 
-    def _write(self, level, words):
+    def _write(self, level: str, words: Iterable[object]) -> None:
         self._call("log", level=level, text=" ".join(str(word) for word in words))
 
-    def info(self, *words):
+    def info(self, *words: object) -> None:
         self._write("INFO", words)
 
-    def warn(self, *words):
+    def warn(self, *words: object) -> None:
         self._write("WARN", words)
 
-    def error(self, *words):
+    def error(self, *words: object) -> None:
         self._write("ERROR", words)
 
 
@@ -115,8 +128,8 @@ class Context:
 
     KitError = KitError
 
-    def __init__(self, host, facts):
-        def call(function, /, **arguments):
+    def __init__(self, host: Host, facts: str) -> None:
+        def call(function: str, /, **arguments: object) -> Any:
             given = {key: value for key, value in arguments.items() if value is not None}
             answer = json.loads(str(host(function, json.dumps(given))))
             if "error" in answer:
@@ -136,29 +149,30 @@ class Context:
         own["aws"] = Names(lambda service: Names(lambda operation: operation_of(call, service, operation)))
         own["_call"] = call
 
-    def __setattr__(self, name, value):
+    def __setattr__(self, name: str, value: object) -> None:
         raise AttributeError("ctx cannot be changed")
 
-    def __getattr__(self, name):
+    def __getattr__(self, name: str) -> Any:
         known = snake(name) in self.__dict__ or hasattr(Context, snake(name))
         raise AttributeError("ctx has no " + name + ("; write ctx." + snake(name) if known else ""))
 
-    def param(self, name):
+    def param(self, name: str) -> Any:
         return self.parameters.get(name)
 
-    def time_left(self):
+    def time_left(self) -> Any:
         return self._call("timeLeft")
 
-    def gate(self):
+    def gate(self) -> None:
         self._call("gate")
 
-    def let_go(self, argv):
+    def let_go(self, argv: Command) -> None:
         self._call("letGo", argv=command(argv))
 
-    def warn(self, text):
+    def warn(self, text: object) -> None:
         self._call("warn", message=str(text))
 
-    def exec(self, argv, timeout=None, user=None, cwd=None, env=None, secret_env=None, input=None, shared=False):
+    def exec(self, argv: Command, timeout: float | None = None, user: str | None = None, cwd: FileName | None = None, env: Texts | None = None,
+             secret_env: Texts | None = None, input: str | None = None, shared: bool = False) -> Fields:
         return Fields(
             self._call(
                 "exec",
@@ -173,7 +187,8 @@ class Context:
             )
         )
 
-    def spawn(self, argv, log=None, user=None, cwd=None, env=None, secret_env=None, shared=False):
+    def spawn(self, argv: Command, log: FileName | None = None, user: str | None = None, cwd: FileName | None = None, env: Texts | None = None,
+              secret_env: Texts | None = None, shared: bool = False) -> Any:
         return self._call(
             "spawn",
             argv=command(argv),
@@ -185,28 +200,28 @@ class Context:
             shared=shared,
         )
 
-    def processes(self, tag=None, pid_file=None, name=None, user=None):
+    def processes(self, tag: str | None = None, pid_file: FileName | None = None, name: str | None = None, user: str | None = None) -> list[Fields]:
         file = None if pid_file is None else str(pid_file)
         found = self._call("processes", tag=tag, pidFile=file, name=name, user=user)
         own = os.getpid()  # the python3 that runs the action also has the tag, but is not part of the service
         return [Fields(each) for each in found if each["pid"] != own]
 
-    def kill(self, pid, signal="TERM"):
+    def kill(self, pid: int, signal: str = "TERM") -> Any:
         return self._call("kill", pid=pid, signal=signal)
 
-    def tcp_connect(self, address, port, timeout=1000):
+    def tcp_connect(self, address: str, port: int, timeout: float = 1000) -> Any:
         return self._call("tcpConnect", address=address, port=port, timeout=timeout)
 
-    def http(self, url, method=None, headers=None, body=None, timeout=None):
+    def http(self, url: str, method: str | None = None, headers: Texts | None = None, body: str | None = None, timeout: float | None = None) -> Fields:
         return Fields(self._call("http", url=url, method=method, headers=headers, body=body, timeout=timeout))
 
-    def dns(self, name, type=None, server=None, timeout=None):
+    def dns(self, name: str, type: str | None = None, server: str | None = None, timeout: float | None = None) -> Any:
         return self._call("dns", name=name, type=type, server=server, timeout=timeout)
 
-    def sleep(self, millis):
+    def sleep(self, millis: float) -> None:
         self._call("sleep", millis=millis)
 
-    def wait_until(self, fn, timeout=None, interval=100, what="the condition"):
+    def wait_until(self, fn: Callable[[], object], timeout: float | None = None, interval: float = 100, what: str = "the condition") -> Any:
         """Calls the function until it returns something true, and returns that."""
         began = self.time_left()
         limit = began - MARGIN if timeout is None else min(timeout, began - MARGIN)
@@ -226,46 +241,46 @@ class Context:
                 raise KitError("INDETERMINATE", text, health(last))
             self.sleep(min(interval, left))
 
-    def read_file(self, path):
+    def read_file(self, path: FileName) -> Any:
         return self._call("readFile", path=str(path))
 
-    def write_file(self, path, content):
+    def write_file(self, path: FileName, content: object) -> None:
         self._call("writeFile", path=str(path), content=str(content))
 
-    def remove_file(self, path):
+    def remove_file(self, path: FileName) -> Any:
         return self._call("removeFile", path=str(path))
 
-    def exists(self, path):
+    def exists(self, path: FileName) -> Any:
         return self._call("exists", path=str(path))
 
-    def list_dir(self, path):
+    def list_dir(self, path: FileName) -> Any:
         return self._call("listDir", path=str(path))
 
 
 class Kit:
     """A kit's file, loaded on first use. Returns JSON texts: {value} or {error: {kind, message, place, ...}}."""
 
-    def __init__(self, path, root):
+    def __init__(self, path: str, root: str) -> None:
         self._path = path
         self._root = root
-        self._module = None
+        self._module: types.ModuleType | None = None
         sys.dont_write_bytecode = True
         sys.path.append(root)
 
-    def describe(self, names):
+    def describe(self, names: str) -> str:
         """The description of the file; `names` are the functions that a kit can have."""
 
-        def value():
+        def value() -> object:
             kit = getattr(self._load(), "kit", None)
             functions = [name for name in json.loads(names) if self._function(name)]
             return {"functions": functions} if kit is None else {"kit": kit, "functions": functions}
 
         return self._text(value)
 
-    def call(self, name, facts, host):
+    def call(self, name: str, facts: str, host: Host) -> str:
         """Calls one of its functions."""
 
-        def value():
+        def value() -> object:
             self._load()
             function = self._function(name)
             try:
@@ -283,33 +298,33 @@ class Kit:
 
         return self._text(value)
 
-    def _load(self):
+    def _load(self) -> types.ModuleType:
         if self._module is None:
             name = "kit_" + os.path.splitext(os.path.basename(self._path))[0]
             module = types.ModuleType(name)
             module.__file__ = self._path
             with open(self._path, "rb") as file:
-                code = compile(file.read(), self._path, "exec")
+                code = compile(file.read(), self._path, "exec", dont_inherit=True)  # without this file's __future__
             sys.modules[name] = module
             exec(code, module.__dict__)
             self._module = module
         return self._module
 
-    def _function(self, name):
+    def _function(self, name: str) -> Any:
         for spelling in (name, snake(name)):
             function = getattr(self._module, spelling, None)
             if callable(function):
                 return function
         return None
 
-    def _text(self, function):
+    def _text(self, function: Callable[[], object]) -> str:
         try:
             value = function()
             return json.dumps({} if value is None else {"value": plain(value)})
         except BaseException as thrown:  # no exception may leave the guest
             return json.dumps({"error": self._error(thrown)})
 
-    def _error(self, thrown):
+    def _error(self, thrown: BaseException) -> dict[str, object]:
         calls = self._calls(thrown)
         if isinstance(thrown, SyntaxError) and self._is_own(thrown.filename):
             place = line(thrown.filename, thrown.lineno)
@@ -324,13 +339,13 @@ class Kit:
             "stack": stack,
         }
 
-    def place_of(self, frame):
+    def place_of(self, frame: types.FrameType | None) -> str:
         """The innermost running line of the kit's own files."""
         while frame is not None and not self._is_own(frame.f_code.co_filename):
             frame = frame.f_back
         return "" if frame is None else line(frame.f_code.co_filename, frame.f_lineno)
 
-    def _calls(self, thrown):
+    def _calls(self, thrown: BaseException) -> list[tuple[str, str, int]]:
         """Function, file and line of the calls in the kit's own files, innermost first."""
         calls = []
         step = thrown.__traceback__
@@ -341,23 +356,23 @@ class Kit:
             step = step.tb_next
         return calls[::-1]
 
-    def _is_own(self, file):
+    def _is_own(self, file: object) -> bool:
         return file is not None and str(file).startswith(self._root + os.sep)
 
 
-def takes_nothing(function):
+def takes_nothing(function: object) -> bool:
     code = getattr(function, "__code__", None)
     return code is not None and code.co_argcount == 0 and not code.co_flags & VARIABLE_ARGUMENTS
 
 
-def result(answer):
+def result(answer: object) -> object:
     """The results of programs get the form of ctx.exec in JavaScript, and a returned error is a failure."""
     if isinstance(answer, (list, tuple)):
         return [program(each) for each in answer]
     return {"ok": False, "error": message(answer)} if isinstance(answer, Exception) else program(answer)
 
 
-def program(answer):
+def program(answer: Any) -> object:
     if isinstance(answer, Fields) and "exit_code" in answer:
         return {"ok": answer.ok, "exitCode": answer.exit_code, "timedOut": answer.timed_out, "stderr": answer.stderr}
     if type(answer).__module__ == "subprocess" and getattr(answer, "returncode", None) is not None:
@@ -366,11 +381,11 @@ def program(answer):
     return answer
 
 
-def line(file, number):
+def line(file: Any, number: int | None) -> str:
     return "at {}:{}".format(os.path.basename(file), number)
 
 
-def plain(value):
+def plain(value: object) -> object:
     """The value, or its text if JSON cannot represent it."""
     if isinstance(value, bool):
         return value
@@ -381,14 +396,14 @@ def plain(value):
         return safe(repr, value)
 
 
-def kind(thrown):
+def kind(thrown: Any) -> Any:
     try:
         return thrown.kind if thrown.kind in KINDS else "BROKEN"
     except BaseException:  # an attribute may run code of the kit
         return "BROKEN"
 
 
-def health(thrown):
+def health(thrown: object) -> str | None:
     """What an error says about the service. Libraries wrap the error of the operating system, often several times."""
     if isinstance(thrown, SystemExit):
         return "failed"
@@ -406,7 +421,7 @@ def health(thrown):
     return ""
 
 
-def message(thrown):
+def message(thrown: BaseException) -> str:
     if isinstance(thrown, SystemExit):
         return "the script called exit with code {}; return or raise instead".format(safe(str, thrown.code))
     if isinstance(thrown, SyntaxError):
@@ -417,7 +432,7 @@ def message(thrown):
     return type(thrown).__name__ + (": " + text if text else "")
 
 
-def safe(function, value):
+def safe(function: Callable[[object], object], value: object) -> str:
     try:
         return str(function(value))[:2000]
     except BaseException:  # str() may run code of the kit

@@ -1,8 +1,19 @@
 # Runs after prelude.py: one request on the system's python3. The protocol uses the original standard input and output,
 # which are then replaced, so that a kit that prints or reads cannot disturb it.
 # `request` has path and root, plus names for a description, or function and facts for a call.
+import json
+import os
 import signal
+import sys
 import threading
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from types import FrameType
+
+    from prelude import Kit, KitError
+
+    request: dict[str, str] = {}  # SystemPythonFile sets it
 
 _own = os.getpid()
 _lock = threading.Lock()
@@ -12,12 +23,12 @@ os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
 os.dup2(2, 1)
 
 
-def _say(message):
+def _say(message: dict[str, str]) -> None:
     _to_host.write(json.dumps(message).encode() + b"\n")
     _to_host.flush()
 
 
-def _host(name, arguments):
+def _host(name: str, arguments: str) -> str:
     if os.getpid() != _own:
         raise KitError("BROKEN", name + ": ctx does not work in a forked process")
     with _lock:
@@ -28,7 +39,7 @@ def _host(name, arguments):
     return answer.decode()
 
 
-def _end(number, frame):
+def _end(number: int, frame: FrameType | None) -> None:
     """Reports the current line before the process ends. Bypasses the buffer, which may be in use."""
     signal.signal(number, signal.SIG_IGN)
     try:
@@ -43,29 +54,29 @@ class _Printed:
 
     encoding = "utf-8"
 
-    def __init__(self):
+    def __init__(self) -> None:
         self._line = ""
 
-    def write(self, text):
+    def write(self, text: str) -> int:
         lines = (self._line + text).split("\n")
         self._line = lines.pop()[-2000:]
         for each in lines:
             _host("log", json.dumps({"level": "INFO", "text": each[:2000]}))
         return len(text)
 
-    def flush(self):
+    def flush(self) -> None:
         pass
 
-    def isatty(self):
+    def isatty(self) -> bool:
         return False
 
-    def fileno(self):
+    def fileno(self) -> int:
         """For child processes. What they write is logged when the action ends."""
         return 2
 
 
 if "function" in request:
-    sys.stdout = sys.stderr = _Printed()
+    sys.stdout = sys.stderr = _Printed()  # type: ignore[assignment]  # it has what print and subprocess use
 _kit = Kit(request["path"], request["root"])
 signal.signal(signal.SIGTERM, _end)
 if "function" in request:

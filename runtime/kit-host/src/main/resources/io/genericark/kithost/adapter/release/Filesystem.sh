@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2154 # OcfRelease sets the variables of the agent
 # Kills all users of the file system at once. The agent's own stop would first send SIGTERM for seconds, which shells ignore.
 directory=$(readlink -f -- "$OCF_RESKEY_directory")
 pattern=$(printf '%s' "$directory" | sed 's/[][*?\\]/?/g')
@@ -9,6 +10,7 @@ users() {
       \( -lname "$pattern" -o -lname "$pattern/*" \) 2>/dev/null
     grep -lsF " $directory/" /proc/[0-9]*/maps
   } | cut -d/ -f3 | sort -nu | while read -r pid; do
+    # shellcheck disable=SC3013 # dash, bash and BusyBox have -ef
     [ "/proc/$pid/ns/mnt" -ef /proc/self/ns/mnt ] && echo "$pid"
   done
 }
@@ -17,6 +19,7 @@ tries=20
 while [ $tries -gt 0 ] && mountpoint -q -- "$directory"; do
   pids=$(users)
   [ -n "$pids" ] || break
+  # shellcheck disable=SC2086 # a list of numbers
   kill -KILL $pids 2>/dev/null
   tries=$((tries - 1))
   sleep 0.05

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2154 # OcfRelease sets agent, and the variables of the agent
 # Stops the resource, as the kit's remove does. An agent may refuse (2 to 6) to stop what never ran here or can no longer run.
 # Many fail to stop a daemon that has crashed, or that the guard has just killed. Then a probe decides; if the program is not installed (5),
 # the stop fails only if the probe sees it running.

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2086,SC2154 # units is a list, and patterns are off; SystemdKit sets systemctl, unit and drop_ins
 # Stops the sockets and timers of a unit, the unit, and those that stop with it (PartOf=). The first stop prevents restarts by systemd,
 # the kill saves time, the last stop waits.
 set -f

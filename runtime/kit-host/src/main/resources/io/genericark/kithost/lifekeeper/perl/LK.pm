@@ -5,7 +5,7 @@ use strict;
 use warnings;
 
 # Levels of LKBase::LogMsg.
-use constant {
+use constant {    ## no critic (ProhibitConstantPragma) - scripts use them as bare words
     LK_DEBUG  => 'DEBUG',
     LK_INFO   => 'INFO',
     LK_NOTICE => 'NOTICE',
@@ -35,10 +35,16 @@ sub _ask {
 sub lcduname { return _ask('lcduname', '') }
 
 # (system, root tag, application, type, tag, id): the resource's line, with fields separated by the character 1.
-sub ins_list { return _ask('ins_list', 'dRarti', @_) }
+sub ins_list {
+    my @values = @_;
+    return _ask('ins_list', 'dRarti', @values);
+}
 
 # (system to ask, system, tag, other system, other tag, type): a line for each other node; field 3 is its name.
-sub eqv_list { return _ask('eqv_list', 'dstSoe', @_) }
+sub eqv_list {
+    my @values = @_;
+    return _ask('eqv_list', 'dstSoe', @values);
+}
 
 # (system to ask, system): $ALIVE for this node. An action does not know the state of another node, on which it cannot run anything anyway.
 sub sys_getstate {

@@ -4,7 +4,7 @@ use strict;
 use warnings;
 
 # (where to, level, component, action, tag, number, text); it always goes to standard error.
-sub LogMsg {
+sub LogMsg {    ## no critic (ProhibitManyArgs) - they are those of LifeKeeper
     my (undef, $level, undef, undef, undef, $number, $text) = @_;
     print STDERR join(' ', grep { defined && $_ ne '' } $level, $number, $text), "\n";
     return 1;

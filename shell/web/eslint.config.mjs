@@ -1,5 +1,0 @@
-// For the page in the browser; .ci/run runs it.
-import js from '@eslint/js';
-import globals from 'globals';
-
-export default [js.configs.recommended, { languageOptions: { globals: globals.browser } }];
