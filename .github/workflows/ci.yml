@@ -1,23 +1,52 @@
-# Calls the scripts that CONTRIBUTING.md describes. They need root on Debian 12, and make network namespaces and control groups.
+# Calls the scripts that CONTRIBUTING.md describes: the shards of .ci/run for each change, and the parts of level 3 each night.
+# They need root on Debian 12, and make network namespaces and control groups.
 name: CI
 
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 18 * * *"
   workflow_dispatch:
     inputs:
       part:
-        description: The part of level 3 to run, as .ci/part lists it
-        required: true
+        description: The part of level 3 to run, as .ci/part lists it; empty for all
+        required: false
 
 permissions:
   contents: read
 
 jobs:
-  test:
+  list:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    outputs:
+      script: ${{ steps.list.outputs.script }}
+      pieces: ${{ steps.list.outputs.pieces }}
+    steps:
+      - uses: actions/checkout@v4
+      - name: List the shards, or the parts of level 3
+        id: list
+        shell: bash
+        env:
+          PART: ${{ inputs.part }}
+        run: |
+          case $GITHUB_EVENT_NAME in
+            push | pull_request) script=run pieces=$(.ci/run --list) ;;
+            *) script=part pieces=${PART:-$(.ci/part)} ;;
+          esac
+          echo "script=$script" >>"$GITHUB_OUTPUT"
+          echo "pieces=$(jq --null-input --raw-input --compact-output '[inputs]' <<<"$pieces")" >>"$GITHUB_OUTPUT"
+
+  test:
+    name: ${{ matrix.piece }}
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        piece: ${{ fromJSON(needs.list.outputs.pieces) }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 75
     container:
       image: debian:12
       options: --privileged --init
@@ -36,11 +65,12 @@ jobs:
           cache: maven
       - name: Link the JDK to where the scripts look for it
         run: ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25
-      - name: Lint, and levels 1 and 2
-        if: github.event_name != 'workflow_dispatch'
-        run: .ci/run
-      - name: One part of level 3
-        if: github.event_name == 'workflow_dispatch'
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - name: Run it
         env:
-          PART: ${{ inputs.part }}
-        run: .ci/part "$PART"
+          SCRIPT: ${{ needs.list.outputs.script }}
+          PIECE: ${{ matrix.piece }}
+        run: .ci/"$SCRIPT" "$PIECE"

@@ -1,0 +1,24 @@
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+
+class LintTest(unittest.TestCase):
+    def lint(self, name: str, text: str) -> subprocess.CompletedProcess[str]:
+        """Lints one file in a checkout of its own."""
+        checkout = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        subprocess.run(["git", "init", "--quiet", checkout], check=True)
+        (checkout / ".ci").symlink_to(Path(__file__).resolve().parent)
+        (checkout / name).write_text(text)
+        return subprocess.run([checkout / ".ci/lint", name], capture_output=True, text=True)
+
+    def test_a_shell_library_is_checked_for_unquoted_variables(self) -> None:
+        self.assertEqual(self.lint("library", '# shellcheck shell=sh\nrm "$1"\n').returncode, 0)
+        result = self.lint("library", "# shellcheck shell=sh\nrm $1\n")
+        self.assertEqual((result.returncode, "SC2086" in result.stdout), (1, True))
+
+    def test_a_source_that_no_linter_takes_fails(self) -> None:
+        for name, text in (("kit.rb", "exit 1\n"), ("restore", "#!/usr/bin/ruby\n"), ("library", "rm $1\n")):
+            result = self.lint(name, text)
+            self.assertEqual((result.returncode, f"{name}: no linter takes this file" in result.stdout), (1, True))
