@@ -54,7 +54,7 @@ public final class ControlGroups {
      * @return empty when this process may not make one
      */
     public static Optional<Path> make(List<ProcessMarker> marks) {
-        return directory(marks).filter(ControlGroups::isMade);
+        return directory(marks).filter(ControlGroups::maybeMake);
     }
 
     /** Whether the group of these marks, the outermost first, can be used and has no process in it or inside it. */
@@ -70,7 +70,8 @@ public final class ControlGroups {
         return group;
     }
 
-    private static boolean isMade(Path group) {
+    /** Makes the group if it is missing; false when that fails. */
+    static boolean maybeMake(Path group) {
         try {
             Files.createDirectories(group);
             return true;

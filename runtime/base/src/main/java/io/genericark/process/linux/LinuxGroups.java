@@ -93,15 +93,20 @@ final class LinuxGroups implements ProcessGroups {
     public Killed killAll(Set<ProcessMarker> marks, NewProcesses candidates, Duration within) {
         long deadline = Boottime.nanos() + within.toNanos();
         Set<Long> signalled = new HashSet<>();
+        // before their parents die, which is all that shows whose they are
+        List<Long> logins = candidates.equals(NewProcesses.ALL) ? LoginScopes.waitingChildren(marks) : List.of();
         while (true) {
             signalled.addAll(ControlGroups.kill(marks));
             MarkScan.Result scan = MarkScan.of(marks, candidates);
-            scan.found().forEach(pid -> {
+            List<Long> found = LoginScopes.withTheirSessions(
+                    Stream.concat(logins.stream(), scan.found().stream()).toList());
+            found.forEach(pid -> {
                 Signals.process(pid, Signals.Signal.KILL);
                 ExitPriority.raise(pid);
             });
-            signalled.addAll(scan.found());
-            List<Long> left = new ArrayList<>(scan.found());
+            signalled.addAll(found);
+            logins = LoginScopes.inSessions(found);
+            List<Long> left = new ArrayList<>(found);
             left.addAll(scan.undecided());
             if (left.isEmpty() || Boottime.nanos() >= deadline) {
                 ControlGroups.removeEmpty(marks);

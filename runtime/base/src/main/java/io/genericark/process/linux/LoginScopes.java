@@ -1,25 +1,35 @@
 package io.genericark.process.linux;
 
+import io.genericark.process.Boottime;
 import io.genericark.process.Platform;
 import io.genericark.process.ProcessMarker;
 import io.genericark.process.ProcessStat;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Moves processes back that a login has moved out of a node's control groups. {@code su -} and similar commands open a session; pam_systemd
  * has systemd move the caller to a group of that session, {@code user.slice/user-UID.slice/session-ID.scope}, with all that it starts from
  * then on. Sources: pam_systemd(8), systemd's {@code logind-session.c}.
  *
- * <p>A session's group is made for one login, so all of it is ours when one process of it is. For one thread; a scan reads only a few
- * directories.
+ * <p>A session's group is made for one login, so all of it is ours when one process of it is. The login program stays there until it has
+ * started its command: logind discards a session whose group becomes empty before it has answered PAM, and the login then waits for ever
+ * ({@code session_may_gc}). Meanwhile a release finds the login through {@link #waitingChildren} and {@link #withTheirSessions}.
+ *
+ * <p>Thread-safe; a scan reads only a few directories.
  */
 public final class LoginScopes {
 
@@ -31,8 +41,19 @@ public final class LoginScopes {
      */
     private static final int CHECKS = 10;
 
+    /** pam_systemd gives up on logind after two minutes at most. A process that is still alone after this time is no login. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
+
     private final ProcessMarker node;
     private final Map<Path, Integer> foreign = new HashMap<>();
+    private final Map<Path, Login> waiting = new HashMap<>();
+
+    /** A login program that may still wait for logind, and the group that it came from. */
+    private record Login(long pid, Path origin, long sinceNanos) {
+        boolean mayStillWait() {
+            return Boottime.nanos() - sinceNanos < LONGEST_WAIT.toNanos();
+        }
+    }
 
     /** For processes that carry this mark, or were started by a process in its group. */
     public LoginScopes(ProcessMarker node) {
@@ -48,13 +69,65 @@ public final class LoginScopes {
         return ControlGroupMount.directory("/").map(root -> root.resolve("user.slice"));
     }
 
-    /** Moves the processes of all new sessions that are ours back to the groups that they came from. */
-    public void bringBack() {
-        List<Path> sessions = users().map(ControlGroups::inside).orElse(List.of()).stream()
+    /** Without the session that this process runs in, as a node does that was started from a shell. */
+    private static List<Path> sessions() {
+        return users().map(ControlGroups::inside).orElse(List.of()).stream()
                 .flatMap(user -> ControlGroups.inside(user).stream())
                 .filter(group -> String.valueOf(group.getFileName()).startsWith("session-"))
+                .filter(group -> !ControlGroupMount.isOwn(group))
                 .toList();
+    }
+
+    /** The login programs that are alone in their sessions, and whose parents are in the groups of these marks. Reads no environment. */
+    static List<Long> waitingChildren(Set<ProcessMarker> marks) {
+        List<Long> alone = sessions().stream()
+                .map(ControlGroups::processes)
+                .filter(pids -> pids.size() == 1)
+                .map(List::getFirst)
+                .toList();
+        List<Long> members = alone.isEmpty() ? List.of() : ControlGroups.processes(marks);
+        return alone.stream()
+                .filter(pid -> parent(pid).filter(members::contains).isPresent())
+                .toList();
+    }
+
+    /** These processes, and all others in the groups of the sessions that they have opened. */
+    static List<Long> withTheirSessions(List<Long> pids) {
+        Set<Long> all = new LinkedHashSet<>(pids);
+        if (!pids.isEmpty() && areUsed()) {
+            sessions().stream()
+                    .filter(session -> ControlGroups.inside(session).isEmpty()) // else a node runs in it
+                    .map(ControlGroups::processes)
+                    .filter(members -> !Collections.disjoint(members, pids))
+                    .forEach(all::addAll);
+        }
+        return List.copyOf(all);
+    }
+
+    /** Those of these processes that are still in the group of a session. */
+    static List<Long> inSessions(List<Long> pids) {
+        return pids.isEmpty()
+                ? pids
+                : sessions().stream()
+                        .flatMap(session -> ControlGroups.processes(session).stream())
+                        .filter(pids::contains)
+                        .toList();
+    }
+
+    private static Optional<Long> parent(long pid) {
+        try {
+            return Optional.of(
+                    ProcessStat.of(Path.of("/proc", Long.toString(pid))).parent());
+        } catch (IOException ended) {
+            return Optional.empty();
+        }
+    }
+
+    /** Moves the processes of all new sessions that are ours back to the groups that they came from. */
+    public synchronized void bringBack() {
+        List<Path> sessions = sessions();
         foreign.keySet().retainAll(Set.copyOf(sessions));
+        waiting.keySet().retainAll(Set.copyOf(sessions));
         for (Path session : sessions) {
             if (foreign.getOrDefault(session, 0) < CHECKS) {
                 bringBack(session);
@@ -62,15 +135,45 @@ public final class LoginScopes {
         }
     }
 
+    /** Whether a login of ours has yet to start its command, so that the scans must go on. */
+    public synchronized boolean hasWaitingLogin() {
+        return !waiting.isEmpty();
+    }
+
     private void bringBack(Path session) {
         List<Long> pids = ControlGroups.processes(session);
-        Optional<Path> origin =
-                pids.stream().flatMap(pid -> origin(pid).stream()).findFirst();
-        if (origin.isEmpty() && !pids.isEmpty()) {
-            foreign.merge(session, 1, Integer::sum);
+        Login known = waiting.remove(session);
+        Optional<Path> origin = known != null
+                ? Optional.of(known.origin())
+                : pids.stream().flatMap(pid -> origin(pid).stream()).findFirst();
+        if (origin.isEmpty()) {
+            if (!pids.isEmpty()) {
+                foreign.merge(session, 1, Integer::sum);
+            }
+        } else if (known == null && pids.size() == 1 && mayBeLogin(pids.getFirst())) {
+            waiting.put(session, new Login(pids.getFirst(), origin.get(), Boottime.nanos()));
+        } else if (known != null && pids.equals(List.of(known.pid())) && known.mayStillWait()) {
+            waiting.put(session, known);
+        } else {
+            moveAll(session, origin.get());
         }
-        while (origin.isPresent() && !pids.isEmpty()) { // they may start others meanwhile
-            pids.forEach(pid -> ControlGroups.enter(origin.get(), pid));
+    }
+
+    /** Only root can open a session. A process that cannot be read counts, because moving it might hang it. */
+    private static boolean mayBeLogin(long pid) {
+        try (Stream<String> status =
+                Files.lines(Path.of("/proc", Long.toString(pid), "status"), StandardCharsets.ISO_8859_1)) {
+            return status.filter(line -> line.startsWith("Uid:"))
+                    .anyMatch(line -> List.of(line.split("\\s+", -1)).contains("0"));
+        } catch (IOException | UncheckedIOException e) {
+            return true;
+        }
+    }
+
+    private static void moveAll(Path session, Path origin) {
+        List<Long> pids = ControlGroups.processes(session);
+        while (!pids.isEmpty() && ControlGroups.maybeMake(origin)) { // they may start others meanwhile
+            pids.forEach(pid -> ControlGroups.enter(origin, pid));
             List<Long> before = pids;
             pids = ControlGroups.processes(session);
             if (before.equals(pids)) {

@@ -5,8 +5,8 @@ import io.genericark.process.linux.LoginScopes;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Finds logins that moved processes out of their control group, while children run, and shortly after one has left processes
- * behind. Costs nothing at other times, or on a machine whose sessions have no groups. Thread-safe.
+ * Finds logins that moved processes out of their control group, while children run or a login waits, and shortly after a child has
+ * left processes behind. Costs nothing at other times, or on a machine whose sessions have no groups. Thread-safe.
  */
 final class LoginWatch {
 
@@ -17,7 +17,6 @@ final class LoginWatch {
     private int children; // under this
     private long endNanos; // under this
     private boolean watching; // under this
-    private boolean isRescanPending; // under this
 
     LoginWatch(LoginScopes scopes) {
         this.scopes = scopes;
@@ -33,16 +32,24 @@ final class LoginWatch {
     }
 
     /**
-     * Call after a child has ended.
+     * Call after a child has ended. What its logins have left is back in its group on return, where the action looks for its service.
      *
-     * @param groupIsEmpty then nothing is left that could log in, and one more scan finds what has logged in already
+     * @param groupIsEmpty then nothing is left that could log in
      */
-    synchronized void end(boolean groupIsEmpty) {
-        children--;
-        isRescanPending = true;
-        if (!groupIsEmpty) {
-            endNanos = Boottime.nanos() + AFTERWARDS_NANOS;
+    void end(boolean groupIsEmpty) {
+        if (isWatching()) {
+            scopes.bringBack();
         }
+        synchronized (this) {
+            children--;
+            if (!groupIsEmpty) {
+                endNanos = Boottime.nanos() + AFTERWARDS_NANOS;
+            }
+        }
+    }
+
+    private synchronized boolean isWatching() {
+        return watching;
     }
 
     private void watch() {
@@ -53,8 +60,7 @@ final class LoginWatch {
     }
 
     private synchronized boolean goesOn() {
-        watching = children > 0 || isRescanPending || Boottime.nanos() < endNanos;
-        isRescanPending = false;
+        watching = children > 0 || Boottime.nanos() < endNanos || scopes.hasWaitingLogin();
         return watching;
     }
 }
