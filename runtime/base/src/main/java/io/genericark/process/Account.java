@@ -21,6 +21,9 @@ public record Account(String name, long uid, long gid, String home) {
     private static final Path PASSWD = Path.of("/etc/passwd");
     private static final long PATIENCE_SECONDS = 5;
 
+    /** What Java reports for a user who has no entry in the user database. */
+    private static final String UNKNOWN = "?";
+
     /**
      * Finds a user in {@code /etc/passwd}, then in the machine's other user databases (getent). Blocks for a few seconds at
      * most.
@@ -84,8 +87,21 @@ public record Account(String name, long uid, long gid, String home) {
                         "setpriv", "--reuid", Long.toString(uid), "--regid", Long.toString(gid), "--init-groups", "--");
     }
 
+    /** Adds the variables of a login of this process's user, where they are missing. systemd sets none of them for a system service. */
+    public static void addOwnLoginVariables(Map<String, String> environment) {
+        String name = System.getProperty("user.name", UNKNOWN);
+        String home = System.getProperty("user.home", UNKNOWN);
+        if (!Platform.isWindows() && !name.equals(UNKNOWN) && !home.equals(UNKNOWN)) {
+            loginVariables(name, home).forEach(environment::putIfAbsent);
+        }
+    }
+
     /** The variables that a login sets. */
     public Map<String, String> environment() {
+        return loginVariables(name, home);
+    }
+
+    private static Map<String, String> loginVariables(String name, String home) {
         return Map.of("HOME", home, "USER", name, "LOGNAME", name);
     }
 }

@@ -29,6 +29,15 @@ public record ProcessStat(
         return parse(Files.readString(directory.resolve("stat")));
     }
 
+    /** Whether a signal such as SIGSTOP holds this process. False once it has ended, and on a system without {@code /proc}. */
+    public static boolean isStopped(long pid) {
+        try {
+            return of(Path.of("/proc", Long.toString(pid))).state() == 'T';
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+
     static ProcessStat parse(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).strip().split(" ", -1);
         return new ProcessStat(

@@ -1,5 +1,6 @@
 package io.genericark.process.linux;
 
+import io.genericark.process.Account;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessExits;
 import io.genericark.process.ProcessMarker;
@@ -68,6 +69,7 @@ final class LinuxProcesses implements Processes {
     /** The child is no group leader, so {@code setsid} does not fork: one id for process, group and session. */
     @Override
     public Process startLeader(ProcessBuilder builder, List<ProcessMarker> marks) throws IOException {
+        Account.addOwnLoginVariables(builder.environment());
         return builder.command(leaderCommand(builder.command(), marks)).start();
     }
 

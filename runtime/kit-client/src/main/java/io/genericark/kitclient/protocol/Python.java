@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -62,14 +63,29 @@ public enum Python {
             throw new IllegalArgumentException(
                     "kits in Python are not supported on Windows; write it in JavaScript, or call python.exe from a batch file");
         }
+        return installed()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("this file needs python3, which is not in PATH; install it"));
+    }
+
+    private static Optional<Path> installed() {
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
         return Arrays.stream(path.split(File.pathSeparator))
                 .filter(directory -> !directory.isEmpty())
                 .map(directory -> Path.of(directory, "python3"))
                 .filter(Files::isExecutable)
-                .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("this file needs python3, which is not in PATH; install it"));
+                .findFirst();
+    }
+
+    /**
+     * Whether a kit has the declaration only in a docstring or a message. Kits for version 0.4.0 and earlier may rely on that, and the
+     * system's interpreter can run whatever the sandbox can. So it counts, provided that there is such an interpreter.
+     */
+    public static boolean isSystemOnlyMentionedIn(String text) {
+        return DECLARED.matcher(text.replaceAll("#.*", "")).find()
+                && !isSystemDeclaredIn(text)
+                && !Platform.isWindows()
+                && installed().isPresent();
     }
 
     /** Whether the code of a kit asks for the system's interpreter. The file itself may not load on GraalPy. */

@@ -1,6 +1,7 @@
 package io.genericark.kithost.child;
 
 import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.process.Account;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
 import io.genericark.process.Processes;
@@ -25,6 +26,7 @@ public final class JarProcesses {
         List<ProcessMarker> groups =
                 MarkedContext.nodeMark().map(node -> List.of(node, tag)).orElse(List.of());
         ProcessBuilder builder = new ProcessBuilder(Processes.CURRENT.leaderCommand(command, groups));
+        Account.addOwnLoginVariables(builder.environment());
         tag.putInto(builder.environment());
         ctx.runMark().putInto(builder.environment());
         return builder;

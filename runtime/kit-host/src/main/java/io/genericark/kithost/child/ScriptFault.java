@@ -100,6 +100,15 @@ public record ScriptFault(String why, String next, Optional<Path> interpreter) {
         }
         Path interpreter = Path.of(name);
         boolean isUnknown = exitCode == NOT_EXECUTABLE || exitCode == NOT_FOUND;
+        if (isUnknown
+                && !name.isEmpty()
+                && !Files.isExecutable(script.resolveSibling(interpreter))
+                && !interpreter.isAbsolute()) {
+            return Optional.of(new ScriptFault(
+                    script + ":1: its interpreter " + name + " is missing, because the kernel does not search PATH",
+                    "write the interpreter's whole path into the script's first line",
+                    Optional.empty()));
+        }
         return isUnknown && interpreter.isAbsolute() && !Files.isExecutable(interpreter)
                 ? Optional.of(new ScriptFault(
                         script + ":1: its interpreter " + name

@@ -89,6 +89,9 @@ final class ActionRun {
         }
         context.declareRelease();
         KitCall.Answer answer = context.stopCause().isEmpty() ? observed(catalogue) : whenThrown(null);
+        if (answer.outcome() == Outcome.OK || answer.outcome() == Outcome.HEALTHY) {
+            resources.stoppedProcesses().warnAfter(context);
+        }
         // the standby of a replicated resource may run although its restore has not started
         boolean nothingRuns = answer.outcome() == Outcome.NOT_STARTED
                 && context.hasParameters()

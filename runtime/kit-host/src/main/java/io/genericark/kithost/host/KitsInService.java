@@ -1,11 +1,11 @@
 package io.genericark.kithost.host;
 
-import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kithost.script.ExecutableKit;
 import io.genericark.kithost.script.InstalledKit;
 import io.genericark.kithost.script.KeptKit;
 import io.genericark.kithost.script.KeptKits;
@@ -78,7 +78,8 @@ final class KitsInService {
     }
 
     /** Throws only before a kit is called. */
-    KitCall.Answer perform(ActionRequest request, KitContext ctx, Call call) throws KitException, InterruptedException {
+    KitCall.Answer perform(ActionRequest request, ActionContext ctx, Call call)
+            throws KitException, InterruptedException {
         if (!catalogue.isLoaded(request.kit()) && loadsTooLong(request, ctx)) {
             return notLoaded(
                     request,
@@ -95,7 +96,7 @@ final class KitsInService {
     }
 
     /** A kit that is called with a small part of its time would fail for no fault of the resource. */
-    private boolean loadsTooLong(ActionRequest request, KitContext ctx) throws KitException {
+    private boolean loadsTooLong(ActionRequest request, ActionContext ctx) throws KitException {
         var _ = catalogue.installed(request.kit());
         long left = ctx.timeLeft().toMillis();
         return (request.action().isReadOnly() || isRepeated(request))
@@ -111,7 +112,7 @@ final class KitsInService {
         return KitCall.Answer.of(isRepeated(request) ? Outcome.NOT_LOADED : Outcome.UNKNOWN, why);
     }
 
-    private RecoveryKit forRestore(ActionRequest request, KitContext ctx) throws KitException, InterruptedException {
+    private RecoveryKit forRestore(ActionRequest request, ActionContext ctx) throws KitException, InterruptedException {
         RecoveryKit found = catalogue.find(request.kit());
         Optional<InstalledKit> installed = catalogue.installed(request.kit());
         Optional<KeptKit> kept = installed.flatMap(version -> keep(request, ctx, version));
@@ -123,7 +124,7 @@ final class KitsInService {
     }
 
     /** A service that an earlier version of ark has restored gets its copy at its first good check, a standby when it follows. */
-    private KitCall.Answer withoutCopy(ActionRequest request, KitContext ctx, Call call)
+    private KitCall.Answer withoutCopy(ActionRequest request, ActionContext ctx, Call call)
             throws KitException, InterruptedException {
         RecoveryKit found = catalogue.find(request.kit());
         Optional<InstalledKit> installed = catalogue
@@ -137,7 +138,7 @@ final class KitsInService {
     }
 
     /** The copy of a jar is no help once it cannot be loaded, as when its signer is no longer trusted. */
-    private KitCall.Answer inServiceIfTrusted(ActionRequest request, KitContext ctx, Call call, KeptKit kept)
+    private KitCall.Answer inServiceIfTrusted(ActionRequest request, ActionContext ctx, Call call, KeptKit kept)
             throws KitException, InterruptedException {
         try {
             return inService(request, ctx, call, kept);
@@ -151,7 +152,7 @@ final class KitsInService {
         }
     }
 
-    private KitCall.Answer inService(ActionRequest request, KitContext ctx, Call call, KeptKit kept)
+    private KitCall.Answer inService(ActionRequest request, ActionContext ctx, Call call, KeptKit kept)
             throws KitException, InterruptedException {
         InstalledKit installed = catalogue.installed(request.kit()).orElse(null);
         if (installed == null) {
@@ -171,30 +172,31 @@ final class KitsInService {
                 : tryAction(request, ctx, call, kept, installed);
     }
 
-    private KitCall.Answer withCopy(ActionRequest request, KitContext ctx, Call call, KeptKit kept, String why)
+    private KitCall.Answer withCopy(ActionRequest request, ActionContext ctx, Call call, KeptKit kept, String why)
             throws KitException, InterruptedException {
         holdBack(request, new HeldBack(kept, ""));
         if (request.action() == KitAction.QUICK_CHECK) {
-            KeptKit.registerReleaseStep(kept.kit(), ctx);
+            useReleaseStepOf(kept.kit(), ctx);
             ctx.warn(warning(request, why));
         }
         return call.with(kept.kit());
     }
 
     private KitCall.Answer tryCheck(
-            ActionRequest request, KitContext ctx, Call call, KeptKit kept, InstalledKit installed)
+            ActionRequest request, ActionContext ctx, Call call, KeptKit kept, InstalledKit installed)
             throws KitException, InterruptedException {
         RecoveryKit edited = installed.kit().orElseThrow();
         HeldBack before = heldBack.get(request.tag());
         if (before != null
                 && before.failedKey().equals(hung(installed))) { // it would use up the time of this check, too
+            useReleaseStepOf(kept.kit(), ctx);
             ctx.warn(warning(request, "its new quickCheck does not end"));
             return call.with(kept.kit());
         }
         KitCall.Answer answer = call.with(edited);
         if (isGood(answer) || (answer.outcome() == Outcome.UNSUPPORTED && request.mayChange())) {
             if (isRegularCheck(request)) {
-                KeptKit.registerReleaseStep(edited, ctx);
+                useReleaseStepOf(edited, ctx);
                 keep(request, ctx, installed);
             }
             return answer;
@@ -211,12 +213,13 @@ final class KitsInService {
             return answer.outcome() == Outcome.UNKNOWN ? proven : answer;
         }
         holdBack(request, new HeldBack(kept, installed.key()));
+        useReleaseStepOf(kept.kit(), ctx);
         ctx.warn(warning(request, "only its new quickCheck fails (" + answer.reason() + ")"));
         return proven;
     }
 
     private KitCall.Answer tryAction(
-            ActionRequest request, KitContext ctx, Call call, KeptKit kept, InstalledKit installed)
+            ActionRequest request, ActionContext ctx, Call call, KeptKit kept, InstalledKit installed)
             throws KitException, InterruptedException {
         HeldBack held = heldBack.get(request.tag());
         if (held != null && List.of(installed.key(), hung(installed)).contains(held.failedKey())) {
@@ -228,6 +231,19 @@ final class KitsInService {
         }
         boolean mayRetry = answer.outcome() == Outcome.BROKEN || answer.outcome() == Outcome.DENIED;
         return stops(request) && mayRetry ? call.with(kept.kit()) : answer;
+    }
+
+    /** Points a release step that runs a file of the kit at this version. A failure here must not keep the check from running. */
+    private static void useReleaseStepOf(RecoveryKit kit, ActionContext ctx) {
+        if (kit instanceof ExecutableKit executables && ctx.request().mayChange()) {
+            try {
+                ctx.readParameters(kit); // the step of an init script contains them
+                executables.registerReleaseStep(ctx);
+            } catch (KitException | UncheckedIOException | IllegalArgumentException e) {
+                ctx.warn("the release step of " + ctx.tag() + " may still run another version of its kit: "
+                        + Reasons.of(e.getCause() == null ? e : e.getCause()));
+            }
+        }
     }
 
     private static String hung(InstalledKit installed) {
@@ -268,7 +284,7 @@ final class KitsInService {
         }
     }
 
-    private Optional<KeptKit> keep(ActionRequest request, KitContext ctx, InstalledKit installed) {
+    private Optional<KeptKit> keep(ActionRequest request, ActionContext ctx, InstalledKit installed) {
         if (catalogue.isJarOfTheProject(request.kit())) {
             forget(request.tag());
             return Optional.empty();

@@ -29,6 +29,7 @@ final class TrackedResources {
 
     private final HostSettings settings;
     private final Catalogue catalogue;
+    private final StoppedProcesses stoppedProcesses = new StoppedProcesses();
     private final Map<String, TrackedResource> tracked = new ConcurrentHashMap<>();
     private final Map<RecoveryKit, Check> declarations = Collections.synchronizedMap(new WeakHashMap<>());
     private final Set<String> stopping = ConcurrentHashMap.newKeySet();
@@ -37,6 +38,10 @@ final class TrackedResources {
     TrackedResources(HostSettings settings, Catalogue catalogue) {
         this.settings = settings;
         this.catalogue = catalogue;
+    }
+
+    StoppedProcesses stoppedProcesses() {
+        return stoppedProcesses;
     }
 
     TrackedResource of(ActionRequest request) {

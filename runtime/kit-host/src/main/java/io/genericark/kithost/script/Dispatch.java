@@ -82,6 +82,16 @@ final class Dispatch {
         return READS_ARGUMENTS.matcher(code.statements()).find();
     }
 
+    /** Whether it is a shell script that reads its argument without choosing a branch by it. */
+    boolean passesArgumentOn() {
+        return code.language() == Language.SHELL && readsArguments() && count("\\bcase") == 0 && !callsItsArgument();
+    }
+
+    /** Whether the code has this number after {@code exit} or {@code return}. */
+    boolean hasExitCode(int number) {
+        return count("\\b(?:exit|return)(?:[ \t]+/[bB])?[ \t(]+" + number) > 0;
+    }
+
     /** Such a script succeeds for every word that it does not know. */
     boolean endsWithCaseWithoutDefault() {
         return code.statements().strip().endsWith("esac")

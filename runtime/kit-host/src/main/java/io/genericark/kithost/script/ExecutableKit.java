@@ -13,6 +13,7 @@ import io.genericark.api.LetGoStep;
 import io.genericark.api.NodeCheck;
 import io.genericark.api.Plannable;
 import io.genericark.api.Preflight;
+import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kithost.calls.HostContext;
@@ -59,6 +60,10 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     private static final Pattern ONE_FILE = Pattern.compile("[^.]+(" + ENDING + ")?");
     private static final int UNIMPLEMENTED = 3;
 
+    /** Follows the path of an empty file. */
+    static final String IS_EMPTY = "is empty, so each action succeeds without doing anything."
+            + " Next: copy the script again; or if it is a placeholder, write #!/bin/sh into it";
+
     /** The exit code of an init script's {@code status} that cannot tell. */
     private static final int STATUS_UNKNOWN = 4;
 
@@ -70,6 +75,8 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     private final Form form;
     private final Path location;
     private final Verbs verbs;
+    private final boolean isEmptyFile;
+    private final MainProcesses mainProcesses = new MainProcesses();
 
     private ExecutableKit(
             KitDescriptor descriptor,
@@ -88,6 +95,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         this.form = form;
         this.verbs = verbs;
         this.location = location;
+        this.isEmptyFile = form == Form.ONE_FILE && location.toFile().length() == 0;
     }
 
     /** Whether a directory contains any file of such a kit. */
@@ -140,11 +148,6 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
      */
     public static ExecutableKit loadFile(Path given, Children children) {
         Path file = given.toAbsolutePath().normalize();
-        if (file.toFile().length() == 0) {
-            throw new IllegalArgumentException(
-                    file
-                            + " is empty, so each action would succeed without doing anything. Next: write the script, or copy it again");
-        }
         requireInterpreter(file);
         Config config = config(description(file));
         Verbs verbs = Verbs.of(file, config);
@@ -248,6 +251,11 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
 
     @Override
     void announce(KitContext ctx) {
+        registerReleaseStep(ctx);
+    }
+
+    /** Registers {@code letgo}, or the {@code stop} of an init script. Both run the files of this version of the kit. */
+    public void registerReleaseStep(KitContext ctx) {
         Path step = FILES.program(location, "letgo");
         if (FILES.isExecutable(step)) {
             ctx.letGo(LetGoStep.of(step.toString(), "-t", ctx.tag(), "-i", ctx.id()));
@@ -259,6 +267,9 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
 
     @Override
     void act(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        if (isEmptyFile && action == KitAction.RESTORE) {
+            ctx.warn(location + " " + IS_EMPTY);
+        }
         ChildResult result = run(action, ctx, processes);
         if (verbs.isInitScript() && result.ending() == ChildResult.Ending.EXITED && !result.succeeded()) {
             reportFailure(action, ctx, describe(action, result)); // many fail to start what already runs
@@ -270,6 +281,15 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     /** The default of {@code verbs}, for a single script that does not declare them. */
     public Optional<Guess> guess() {
         return verbs.guess();
+    }
+
+    static boolean isEmptyFile(RecoveryKit kit) {
+        return kit instanceof ExecutableKit executable && executable.isEmptyFile;
+    }
+
+    /** Whether a script was replaced by an empty file. That is damage, whereas a file that was always empty is a placeholder. */
+    static boolean isTruncated(RecoveryKit before, RecoveryKit now) {
+        return isEmptyFile(now) && !isEmptyFile(before);
     }
 
     Verbs verbs() {
@@ -376,7 +396,20 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         if (result.ending() != ChildResult.Ending.EXITED || cannotTell(result.exitCode())) {
             return Health.unknown(describe(action, result));
         }
+        if (verbs.isExitCode3Ambiguous() && result.succeeded()) {
+            mainProcesses.remember(ctx.tag());
+        } else if (verbs.isExitCode3Ambiguous()
+                && result.exitCode() == UNIMPLEMENTED
+                && mainProcesses.areIntact(ctx.tag())) {
+            return Health.unknown(
+                    describe(action, result) + ", but the service's processes run. " + adviceOnExitCode3());
+        }
         return result.succeeded() ? healthy(result) : Health.failed(describe(action, result));
+    }
+
+    String adviceOnExitCode3() {
+        return "Next: let quickCheck exit with 3 only if the service has failed, and add verbs = ark to "
+                + description(location);
     }
 
     /** To a file that has a check, 3 means what it means to init scripts and {@code systemctl}: the service is stopped. */

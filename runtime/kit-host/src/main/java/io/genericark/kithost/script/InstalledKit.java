@@ -48,7 +48,10 @@ public record InstalledKit(
             String key = Programs.stamp(entry);
             Optional<RecoveryKit> known = before != null && before.key.equals(key) ? before.kit : Optional.empty();
             RecoveryKit kit = known.isPresent() ? known.get() : load(entry, children);
-            return new InstalledKit(entry, snapshot, found.hash(), key, Optional.of(kit), "");
+            if (!ExecutableKit.isTruncated(found.kit(), kit)) {
+                return new InstalledKit(entry, snapshot, found.hash(), key, Optional.of(kit), "");
+            }
+            problem = entry + " is empty";
         } catch (NoSuchFileException e) {
             problem = e.getFile() + " is missing";
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {

@@ -1,6 +1,5 @@
 package io.genericark.kithost.script;
 
-import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.plugins.ContentHash;
@@ -172,13 +171,6 @@ public final class KeptKit {
                     String.valueOf(e.getMessage()),
                     "ark plugin list",
                     e);
-        }
-    }
-
-    /** A release step that is a file of the kit has to follow when a resource changes to other files. */
-    public static void registerReleaseStep(RecoveryKit kit, KitContext ctx) {
-        if (kit instanceof ExecutableKit executables) {
-            executables.announce(ctx);
         }
     }
 }

@@ -88,10 +88,15 @@ record LoadedScript(
     /** Keeps the last good version if there is none now. An entry that was a kit never silently becomes a helper. */
     LoadedScript after(@Nullable LoadedScript before) {
         Optional<FoundKit> last = before == null ? Optional.empty() : before.kit;
-        if (kit.isPresent() || last.isEmpty()) {
+        if (last.isEmpty()
+                || (kit.isPresent()
+                        && !ExecutableKit.isTruncated(
+                                last.get().kit(), kit.get().kit()))) {
             return this;
         }
-        String why = refusal.orElse("it no longer has a kit object or functions; delete the file if this is intended");
+        String why = kit.isPresent()
+                ? source + " " + ExecutableKit.IS_EMPTY
+                : refusal.orElse("it no longer has a kit object or functions; delete the file if this is intended");
         String stays =
                 "; the previous version stays in use (" + last.get().hash().substring(0, SHOWN) + ")";
         return new LoadedScript(

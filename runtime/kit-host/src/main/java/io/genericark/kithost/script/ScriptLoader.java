@@ -198,7 +198,8 @@ final class ScriptLoader {
 
     private static boolean isSystemDeclared(Path file) {
         try {
-            return Python.isSystemDeclaredIn(Files.readString(file, StandardCharsets.ISO_8859_1));
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            return Python.isSystemDeclaredIn(text) || Python.isSystemOnlyMentionedIn(text);
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be read: " + e.getMessage(), e);
         }

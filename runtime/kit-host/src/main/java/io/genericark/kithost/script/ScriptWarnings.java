@@ -4,6 +4,7 @@ import io.genericark.api.Ability;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.FileWarning;
 import io.genericark.kitclient.protocol.IgnoredScript;
+import io.genericark.kitclient.protocol.Python;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,6 +45,19 @@ final class ScriptWarnings {
     }
 
     private static Optional<String> ofKit(RecoveryKit kit, Path source) {
+        if (ExecutableKit.isEmptyFile(kit)) {
+            return Optional.of(ExecutableKit.IS_EMPTY);
+        }
+        if (kit instanceof ExecutableKit executable && executable.verbs().isExitCode3Ambiguous()) {
+            return Optional.of(
+                    "has exit code 3, which makes its check unknown while the service's processes run, and failed otherwise. "
+                            + executable.adviceOnExitCode3());
+        }
+        if (source.toString().endsWith(".py") && onlyMentionsSystemPython(source)) {
+            return Optional.of(
+                    "runs outside the sandbox, because a docstring or a message has 'python': 'system'. Next: "
+                            + Python.DECLARE_SYSTEM + ", or reword that text");
+        }
         if (kit instanceof ExecutableKit executable && executable.verbs().areUnknown()) {
             return Optional.of("may not understand its first argument, which is restore, remove, quickCheck or recover."
                     + " Next: handle these, or start, stop and status, in: case \"$1\" in;"
@@ -55,6 +69,14 @@ final class ScriptWarnings {
         }
         return Optional.of("has no check, so a dead service stays in service, and a failed stop goes unnoticed. Next: "
                 + howToAddCheck(kit, source));
+    }
+
+    private static boolean onlyMentionsSystemPython(Path source) {
+        try {
+            return Python.isSystemOnlyMentionedIn(Files.readString(source, StandardCharsets.ISO_8859_1));
+        } catch (IOException gone) {
+            return false; // the next scan reports that
+        }
     }
 
     private static String howToAddCheck(RecoveryKit kit, Path source) {

@@ -6,10 +6,13 @@ import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.text.SourceCode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,10 +21,17 @@ import java.util.stream.Stream;
  *
  * @param words those that it gets
  * @param isCheckKnown whether it is known to have a check of its own
+ * @param isExitCode3Ambiguous whether its check is a function that it calls by its argument, and the code has exit code 3. Version 0.4.0
+ *     read that as "cannot tell", and 0.5.0 as "stopped"
  * @param areUnknown whether it is a script that reads no argument, or names no verb. It may pass them on
  * @param guess empty if nothing was guessed
  */
-record Verbs(List<String> words, boolean isCheckKnown, boolean areUnknown, Optional<Guess> guess) {
+record Verbs(
+        List<String> words,
+        boolean isCheckKnown,
+        boolean isExitCode3Ambiguous,
+        boolean areUnknown,
+        Optional<Guess> guess) {
 
     static final String KEY = "verbs";
 
@@ -30,9 +40,10 @@ record Verbs(List<String> words, boolean isCheckKnown, boolean areUnknown, Optio
     private static final List<String> ARK =
             ACTIONS.stream().map(KitAction::word).toList();
     private static final List<String> INIT = List.of("start", "stop", "status", "restart");
+    private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \t]*#.*");
 
     /** For a directory, whose files are named after the actions, and for a compiled program. */
-    static final Verbs NONE = new Verbs(ARK, false, false, Optional.empty());
+    static final Verbs NONE = new Verbs(ARK, false, false, false, Optional.empty());
 
     /**
      * Reads the description of a file, or else the file.
@@ -41,7 +52,7 @@ record Verbs(List<String> words, boolean isCheckKnown, boolean areUnknown, Optio
      */
     static Verbs of(Path file, Config description) {
         if (description.hasPath(KEY)) {
-            return new Verbs(declared(description.getValue(KEY)), true, false, Optional.empty());
+            return new Verbs(declared(description.getValue(KEY)), true, false, false, Optional.empty());
         }
         try {
             SourceCode code = SourceCode.read(file);
@@ -73,14 +84,24 @@ record Verbs(List<String> words, boolean isCheckKnown, boolean areUnknown, Optio
         return words.equals(ARK) ? "ark" : words.equals(INIT) ? "init" : words.toString();
     }
 
-    private static Verbs guessed(Path file, Dispatch script) {
+    private static Verbs guessed(Path file, Dispatch script) throws IOException {
         OptionalInt ark = signOfActions(script);
         OptionalInt start = script.handler("start");
         if (ark.isEmpty() && start.isPresent() && script.handler("stop").isPresent()) {
             List<String> words = INIT.stream()
                     .filter(verb -> script.handler(verb).isPresent())
                     .toList();
-            return new Verbs(words, true, false, guess(file, start, words, "the code handles " + inWords(words)));
+            return new Verbs(
+                    words, true, false, false, guess(file, start, words, "the code handles " + inWords(words)));
+        }
+        List<String> named = script.passesArgumentOn() ? quotedInitVerbs(file) : List.of();
+        if (ark.isEmpty() && named.containsAll(INIT.subList(0, 2))) {
+            return new Verbs(
+                    named,
+                    true,
+                    false,
+                    false,
+                    guess(file, ark, named, "it passes its argument on, and names " + inWords(named)));
         }
         boolean ignoresRecover = script.test("restore").isPresent()
                 && script.count("recover") == 0
@@ -92,7 +113,23 @@ record Verbs(List<String> words, boolean isCheckKnown, boolean areUnknown, Optio
                         + (ignoresRecover ? "; its case has no branch for recover" : "")
                         + (isCheckKnown ? "" : "; it does not name quickCheck, so exit code 3 makes a check unknown");
         boolean areUnknown = script.count("restore") == 0 || !script.readsArguments();
-        return new Verbs(words, isCheckKnown, areUnknown, guess(file, ark, words, why));
+        boolean isAmbiguous = script.function("quickCheck").isPresent()
+                && script.test("quickCheck").isEmpty()
+                && script.callsItsArgument()
+                && script.hasExitCode(3);
+        return new Verbs(words, isCheckKnown, isAmbiguous, areUnknown, guess(file, ark, words, why));
+    }
+
+    /** A wrapper's code shows no verb, but its usage message may. None counts if the text also names an action. */
+    private static List<String> quotedInitVerbs(Path file) throws IOException {
+        String text = COMMENT_LINE
+                .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                .replaceAll("");
+        return ARK.subList(0, 3).stream().anyMatch(text::contains)
+                ? List.of()
+                : INIT.stream()
+                        .filter(verb -> text.contains("'" + verb + "'") || text.contains('"' + verb + '"'))
+                        .toList();
     }
 
     /**

@@ -38,7 +38,8 @@ class SandboxedPythonTest {
     void aKitThatDeclaresTheSystemsPythonHasNoFindings() {
         assertThat(findings("'summary': 'a shop', \"python\": \"system\"")).isEmpty();
         assertThat(findings("}\n\"\"\"Needs no 'python': 'system'.\"\"\"\nmore = {"))
-                .hasSize(3);
+                .as("a docstring counts, as it did in earlier versions")
+                .isEmpty();
         assertThat(findings("}  # 'python': 'system' {")).hasSize(3);
     }
 

@@ -68,6 +68,7 @@ class VerbsTest {
                         "no-recover",
                         "restore remove quickCheck",
                         "#!/bin/sh\ncase $1 in \"restore\"|remove|quickCheck) web $1 ;;\nesac\n"),
+                arguments("passes-on", ARK, "#!/bin/sh\nexec webctl \"$@\"\n"),
                 arguments("two-verbs", "start stop", TWO_VERBS),
                 arguments(
                         "lsb",
@@ -121,6 +122,18 @@ class VerbsTest {
         var usage = "echo \"there is no 'status'\" >&2\ncat <<EOF\nrestore) and\nremove) don't exist\nEOF\n";
 
         assertThat(verbs("web", TWO_VERBS + usage, "")).isEqualTo("start stop");
+    }
+
+    @Test
+    void aWrapperThatNamesTheVerbsOfAnInitScriptOnlyInItsUsageIsOne() throws IOException {
+        var wrapper = """
+                #!/bin/sh
+                [ $# -gt 0 ] || { echo "give 'start', 'stop' or 'status'"; exit 2; }
+                exec webctl "$1"
+                """;
+
+        assertThat(verbs("web", wrapper, "")).isEqualTo("start stop status");
+        assertThat(verbs("web", wrapper.replace("'status'", "'restore'"), "")).isEqualTo(ARK);
     }
 
     @Test

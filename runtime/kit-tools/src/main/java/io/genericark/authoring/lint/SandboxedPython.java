@@ -42,7 +42,7 @@ final class SandboxedPython {
     /** The first use of each kind. The files of the scripts directory are readable, so lines with {@code __file__} pass. */
     static List<LintFinding> findings(Path file, List<String> lines) {
         String text = String.join("\n", lines);
-        if (Python.isSystemDeclaredIn(text)) {
+        if (Python.isSystemDeclaredIn(text) || Python.isSystemOnlyMentionedIn(text)) {
             return List.of();
         }
         List<String> code = NOT_CODE.matcher(text)
