@@ -77,15 +77,16 @@ def status_of(reply: bytes) -> Optional[int]:
 
 
 def spelled_for_ganesha(client: str) -> List[str]:
-    """Ganesha reads only prefix lengths from 1 to 99, and silently drops a list of clients that has another."""
+    """Ganesha reads only prefix lengths from 1 to 99, and silently drops a list of clients that has another.
+
+    A network with a longer prefix is spelled as its addresses. If those are too many, the result is empty.
+    """
     network = ipaddress.ip_network(client, strict=False)
     if network.prefixlen == 0:
         return [str(half) for half in network.subnets()]
     if network.prefixlen < 100 and network.num_addresses > 1:
         return [str(network)]
-    if network.num_addresses > 256:
-        raise ValueError(f'Ganesha cannot read the prefix length of {client}; use one below 100, or from 120')
-    return [str(address) for address in network]
+    return [str(address) for address in network] if network.num_addresses <= 256 else []
 
 
 class Ganesha:
@@ -119,12 +120,12 @@ class Ganesha:
             return error(f'{name} cannot be used', why, f'ark resource set {self.ctx.tag} {name}=VALUE')
 
         paths = [('state-directory', self.state), ('run-directory', self.run), *(('directories', each) for each in self.directories)]
-        real = {path: self.real(path) for path in (self.state, *self.directories)}
+        real = {path: self.real(path) for path in self.directories}
         paths += [('directories', real[each]) for each in self.directories if each.startswith('/') and real[each] != each]
         found = [wrong(name, f'{path!r} is not an absolute path without quotes, backslashes, . and ..')
                  for name, path in paths if not re.fullmatch(r'(/(?!\.\.?(/|$))[^/"\\\x00-\x1f]+)+', path)]
         found += [wrong('state-directory', f'clients could change it, because {directory} is exported')
-                  for directory in self.directories if f'{real[self.state]}/'.startswith(f'{real[directory]}/')]
+                  for directory in self.directories if f'{self.state}/'.startswith(f'{directory}/')]
         if not self.directories or len({real[each] for each in self.directories}) < len(self.directories):
             found.append(wrong('directories', 'it must name each directory once'))
         if not self.ctx.param('clients') and not self.ctx.param('read-only-clients'):
@@ -138,6 +139,17 @@ class Ganesha:
             found.append(error(f"{self.ctx.param('program')} is not installed", 'it is the server',
                                'install the packages nfs-ganesha and nfs-ganesha-vfs'))
         return found
+
+    def flaws(self) -> List['Finding']:
+        """What is wrong, but does not keep it from serving the other clients. Call only if there are no obstacles."""
+        def flaw(name: str, why: str) -> 'Finding':
+            return {'severity': 'warning', 'what': f'{name} should be changed', 'why': why, 'next': f'ark resource set {self.ctx.tag} {name}=VALUE'}
+
+        state = self.real(self.state)
+        return [flaw('state-directory', f'clients could change it, because a symbolic link puts it inside the export {directory}')
+                for directory in self.directories if f'{state}/'.startswith(f'{self.real(directory)}/')
+                ] + [flaw(name, f'{client} has no access, because Ganesha cannot read its prefix length; use one below 100, or from 120')
+                     for name in ('clients', 'read-only-clients') for client in self.ctx.param(name) or [] if not spelled_for_ganesha(client)]
 
     def taken_port(self) -> List['Finding']:
         route = self.ctx.exec(['ip', '-o', 'route', 'get', self.address]) if self.ctx.param('address') else None
@@ -194,6 +206,8 @@ class Ganesha:
         if self.check()['health'] in ('healthy', 'unknown'):
             return
         self.refuse(self.obstacles() or self.missing_directories())
+        for finding in self.flaws():
+            self.ctx.warn('{what}: {why}. Next: {next}'.format(**finding))
         self.stop('KILL')
         self.refuse(self.taken_port())
         self.ctx.gate()
@@ -317,7 +331,7 @@ def plan(ctx: 'Context') -> List[str]:
 
 def preflight(ctx: 'Context') -> List['Finding']:
     server = Ganesha(ctx)
-    found = server.obstacles() or server.taken_port()
+    found = server.obstacles() or server.taken_port() + server.flaws()
     for finding in server.missing_directories():
         finding['severity'] = 'dependent'  # as on every standby
         found.append(finding)

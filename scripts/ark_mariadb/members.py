@@ -20,7 +20,7 @@ import time
 from ark_database.common import health, healthy, removed_member
 from ark_mariadb.gtid import includes
 from ark_mariadb.peer import COMPLETE, STATUS, WAIT_FOR_EVER, Peer, Status
-from ark_mariadb.rebuild import Rebuild
+from ark_mariadb.rebuild import Rebuild, preflight as rebuild_preflight
 from ark_mariadb.senders import Senders
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
@@ -64,6 +64,9 @@ class MemberBased(Peer):
 
 class Member(MemberBased):
     """Keeps this node's server running as a replica, unless the primary resource has it."""
+
+    def preflight(self) -> list[Finding]:
+        return super().preflight() + rebuild_preflight(self)
 
     def acting(self) -> tuple[str, Status] | None:
         """The member that answers as the primary."""

@@ -8,6 +8,10 @@ from ark_mariadb.gtid import gtids, replicated_part
 from ark_mariadb.peer import Peer, Status
 from ark_mariadb.server import Server, quoted
 
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from ark import Finding
+
 # $1 is the socket of the new server; the other arguments name the primary.
 DUMP = r'''
 socket=$1; shift
@@ -26,6 +30,25 @@ INEXACT = f"""select concat(table_schema, '.', table_name) as name, case table_t
 union all select concat(table_schema, '.', table_name), 'round the FLOAT values of' from information_schema.columns
   where {OF_USERS} and data_type = 'float'
     and (table_schema, table_name) not in (select table_schema, table_name from information_schema.views) limit 1"""
+
+
+def missing_prerequisite(server: Server) -> str:
+    """Why this node can take no physical copy from any primary; empty if it may."""
+    if not server.ctx.replication:
+        return 'member resources make no other copy. Next: convert them to the policy replication'
+    if missing := server.missing(*transfer.PROGRAMS):
+        return f"{server.ctx.node} lacks {', '.join(missing)}. Next, on all nodes: install the packages mariadb-backup, openssl and perl"
+    return ''
+
+
+def preflight(server: Server) -> list[Finding]:
+    """Warns that this node could not be rebuilt. It judges by its own tables, so it finds nothing while its server is down."""
+    lack = missing_prerequisite(server)
+    answer = server.ask(INEXACT) if lack else None
+    if answer is None or not answer.ok or not answer.rows:
+        return []
+    table, harm = answer.rows[0]
+    return [{'severity': 'warning', 'what': 'this copy could not be rebuilt', 'why': f'a dump would {harm} {table}, and {lack}'}]
 
 
 class Rebuild:
@@ -55,10 +78,8 @@ class Rebuild:
 
     def obstacle(self) -> str:
         """Why there can be no physical copy; empty if there may be one."""
-        if not self.ctx.replication:
-            return 'member resources make no other copy. Next: convert them to the policy replication'
-        if missing := self.server.missing(*transfer.PROGRAMS):
-            return f"{self.ctx.node} lacks {', '.join(missing)}. Next, on all nodes: install the packages mariadb-backup, openssl and perl"
+        if lack := missing_prerequisite(self.server):
+            return lack
         its = '.'.join(self.its.fields['version'].split('.')[:2])
         if f' Ver {its}.' not in self.server.as_user(self.server.program, '--no-defaults', '--version').stdout:
             return f'a backup of {self.node} needs MariaDB {its}. Next: install the same release on both nodes'

@@ -605,6 +605,25 @@ class DefinitionCommandsTest {
     }
 
     @Test
+    void anOldExportWithAColocationInsideOfAServiceIsAppliedWithAWarning() throws IOException {
+        var heading = ark("cluster", "export").out().lines().findFirst().orElseThrow();
+        var file = Files.write(
+                dir.resolve("old.ark"),
+                List.of(
+                        heading,
+                        "resource create shop --kit web.sh port=80 --extend node-a:1",
+                        "resource create cache --kit web.sh port=80 --extend node-a:1",
+                        "resource depend shop cache",
+                        "resource set shop --policy only-with=cache"));
+
+        var applied = ark("cluster", "apply", file.toString(), "--yes");
+
+        assertThat(applied.code()).as(applied.err()).isZero();
+        assertThat(applied.err()).contains("warning: the colocation policy of shop");
+        assertThat(cluster.state().dependencies()).containsExactly(new Dependency(new Tag("shop"), new Tag("cache")));
+    }
+
+    @Test
     void aDamagedBackupIsRefused() throws IOException {
         ok("cluster", "backup", dir.resolve("demo.backup").toString());
         var text = Files.readString(dir.resolve("demo.backup"));

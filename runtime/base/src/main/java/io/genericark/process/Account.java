@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -89,8 +90,8 @@ public record Account(String name, long uid, long gid, String home) {
 
     /** Adds the variables of a login of this process's user, where they are missing. systemd sets none of them for a system service. */
     public static void addOwnLoginVariables(Map<String, String> environment) {
-        String name = System.getProperty("user.name", UNKNOWN);
-        String home = System.getProperty("user.home", UNKNOWN);
+        String name = Objects.requireNonNullElse(System.getProperty("user.name"), UNKNOWN);
+        String home = Objects.requireNonNullElse(System.getProperty("user.home"), UNKNOWN);
         if (!Platform.isWindows() && !name.equals(UNKNOWN) && !home.equals(UNKNOWN)) {
             loginVariables(name, home).forEach(environment::putIfAbsent);
         }

@@ -10,6 +10,7 @@ import io.genericark.api.FreePort;
 import io.genericark.api.Health;
 import io.genericark.api.KitException;
 import io.genericark.api.Ownership;
+import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.protocol.Python;
@@ -233,6 +234,19 @@ class MariadbReplicationTest {
         load.during(a.server::inserts, a::die);
         set.promote(b.name, 1);
         assertThat(b.server.numbers()).containsAll(load.acknowledged());
+    }
+
+    @Test
+    void thePreflightNamesATableThatKeepsAMemberFromBeingRebuilt() throws Exception {
+        Node a = new Node("node-a");
+        a.server.install(ACCOUNT);
+        kit.restore(a.member());
+        assertThat(((Preflight) kit).preflight(a.member()).toString()).doesNotContain("rebuilt");
+
+        a.server.ask("create table shop.weights (n int primary key, grams float)");
+
+        assertThat(((Preflight) kit).preflight(a.member()).toString())
+                .contains("WARNING", "could not be rebuilt", "FLOAT values of shop.weights", "policy replication");
     }
 
     @Test

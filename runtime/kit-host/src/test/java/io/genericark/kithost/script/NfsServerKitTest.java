@@ -2,6 +2,7 @@ package io.genericark.kithost.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.Health;
@@ -141,15 +142,18 @@ class NfsServerKitTest extends FileServerContract {
         Files.createSymbolicLink(home.resolve("state"), Path.of("files/state"));
 
         assertThat(((Preflight) kit()).preflight(resource()))
-                .extracting(Preflight.Finding::what)
-                .contains("state-directory cannot be used");
+                .extracting(Preflight.Finding::severity, Preflight.Finding::what)
+                .containsExactly(tuple(Preflight.Severity.WARNING, "state-directory should be changed"));
+        Files.writeString(home.resolve("files/name"), "text");
+        kit().restore(resource());
+        assertThat(download("name")).isEqualTo("text");
     }
 
     @Test
     void clientsMayHaveIpv6Addresses() throws Exception {
         Files.writeString(home.resolve("files/name"), "text");
         Map<String, String> parameters = new HashMap<>(resource().parameters().asTexts());
-        parameters.putAll(Map.of("address", "::1", "clients", "fd00::/64,::/127"));
+        parameters.putAll(Map.of("address", "::1", "clients", "fd00::/64,2001:db8::/112,::/127"));
 
         kit().restore(ContractContext.open(kit(), resource().tag(), parameters));
 
@@ -157,7 +161,7 @@ class NfsServerKitTest extends FileServerContract {
                 .isEqualTo("text");
         assertThat(((Preflight) kit()).preflight(with("clients", "2001:db8::/112")))
                 .extracting(Preflight.Finding::what)
-                .contains("clients cannot be used");
+                .contains("clients should be changed");
     }
 
     private String url(String name) throws Exception {

@@ -96,6 +96,19 @@ class ReplicatedRedisTest {
     }
 
     @Test
+    void aServerThatRefusesFunctionsIsSwitchedOverAndFailedOver() throws Exception {
+        begin(AOF + "rename-command FUNCTION \"\"\n");
+
+        load.during(() -> client(A), () -> kit.remove(set.on(A)));
+        set.promote(B, 0);
+        settle(B, A);
+
+        set.kill(B);
+        set.promote(A, 0);
+        settle(A, B);
+    }
+
+    @Test
     void aPrimaryThatRestartsEmptyDoesNotEmptyItsReplica() throws Exception {
         begin("");
         load.during(() -> client(A), () -> {});

@@ -61,7 +61,7 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
         var snapshot = snapshot();
         Plans.requireQuorum(snapshot);
         var kits = new InMemoryKits(ark().node(), kits(snapshot));
-        var wanted = DefinitionFile.read(file, snapshot, kits, grammar);
+        var wanted = DefinitionFile.read(file, snapshot, kits, grammar, this::printErr);
         warnOfParameters(wanted, kits);
         var changes = find(snapshot, wanted);
         var plans = new ChangePlans(ark(), file.toString(), again(), true);

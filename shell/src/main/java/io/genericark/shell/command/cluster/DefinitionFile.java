@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
@@ -81,9 +82,26 @@ public final class DefinitionFile {
         commands = grammar.on(new NodeAccess(cluster, Time.SYSTEM), console);
     }
 
-    /** Reads a file; its problems are one {@link CommandFailure}, which names all wrong lines. */
-    static Definition read(Path file, ClusterSnapshot snapshot, InMemoryKits kits, Grammar grammar) {
-        return of(text(file), file.toString(), snapshot, kits, grammar);
+    /**
+     * Reads a file; its problems are one {@link CommandFailure}, which names all wrong lines. An export is read like a backup, because it
+     * may have the same colocations.
+     */
+    static Definition read(
+            Path file, ClusterSnapshot snapshot, InMemoryKits kits, Grammar grammar, Consumer<Message> warn) {
+        var text = text(file);
+        if (!text.startsWith(ClusterExportCommand.HEADING.strip())) {
+            return of(text, file.toString(), snapshot, kits, grammar);
+        }
+        var cluster = new InMemoryCluster(snapshot, kits);
+        var definition = ofBackup(text, file.toString(), cluster, kits, grammar);
+        cluster.colocations().forEach((tag, written) -> {
+            if (!written.equals(definition.rules().colocationOf(tag))) {
+                warn.accept(Message.of(
+                        "warning: the colocation policy of {} names a resource of its own service; that part has no effect, and is ignored",
+                        tag));
+            }
+        });
+        return definition;
     }
 
     static String text(Path file) {

@@ -11,6 +11,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.CommandValidation;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.placement.Colocation;
 import io.genericark.core.resource.DesiredState;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
@@ -23,6 +24,7 @@ import io.genericark.shell.definition.Definition;
 import io.genericark.shell.definition.Push;
 import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.view.ClusterSnapshot;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -85,6 +87,11 @@ final class InMemoryCluster implements NodeAccess.Transport {
                 whole.rules(),
                 whole.replication(),
                 whole.fencing());
+    }
+
+    /** The colocation policies as they were set, including the parts that {@link #definition} leaves out. */
+    Map<Tag, Colocation> colocations() {
+        return state.policies().rules().colocations();
     }
 
     /** Stands in for a resource that could not be created. Does nothing if the tag exists. */

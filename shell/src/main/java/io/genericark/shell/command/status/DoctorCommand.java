@@ -177,6 +177,10 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         if (!node.isGiven()) {
             machine.addAll(new RegionCheck(ark(), snapshot).warnings());
         }
+        if (!aws && node.isLocal(snapshot)) {
+            machine.addAll(
+                    new CompatibilityCheck(snapshot.state(), ark().node().kits(), ark().node()::kitsFor).warnings());
+        }
         var earlier = PreflightIssue.of(snapshot).stream()
                 .filter(issue -> issue.node().equals(on) ? fresh.isEmpty() : !node.isGiven())
                 .toList();
