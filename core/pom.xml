@@ -15,6 +15,8 @@
   <dependencies>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency><!-- the codec's; the core itself uses no library -->
     <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId></dependency>
+    <!-- only the annotation @CompileTimeConstant, which the lint checks; it is not shipped -->
+    <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${errorprone.version}</version><scope>provided</scope></dependency>
   </dependencies>
 
   <build>

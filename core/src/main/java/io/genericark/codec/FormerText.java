@@ -48,7 +48,7 @@ public final class FormerText {
             if (keepsTemplates(context)) {
                 new MessageJson.Serializer().serialize(title, to, context);
             } else {
-                super.serialize(title.hasCodes() ? title : Message.of(title.text()), to, context);
+                super.serialize(title.hasCodes() ? title : Message.dynamic(title.text()), to, context);
             }
         }
     }

@@ -77,7 +77,7 @@ final class MessageJson {
     static class TextSerializer extends Serializer {
         @Override
         Message withoutCodes(Message message) {
-            return Message.of(LegacyTexts.worded(message).text());
+            return Message.dynamic(LegacyTexts.worded(message).text());
         }
     }
 
@@ -106,7 +106,7 @@ final class MessageJson {
             }
             var template = context.readTreeAsValue(tree, Parts.class).template();
             if (values.isEmpty()) {
-                return template.contains(" ") ? Message.literal(template) : Message.of(template);
+                return template.contains(" ") ? Message.literal(template) : Message.dynamic(template);
             }
             return LegacyTexts.read(template, values);
         }

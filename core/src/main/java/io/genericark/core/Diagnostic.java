@@ -30,7 +30,7 @@ public record Diagnostic(Severity severity, Message title, Message reason, Messa
 
     /** A problem that has arrived without templates: from the kit-host, the guard or a file of an earlier version. */
     public static Diagnostic unstructured(Severity severity, String what, String why, String next) {
-        return new Diagnostic(severity, Message.of(what), Message.unstructured(why), Message.unstructured(next));
+        return new Diagnostic(severity, Message.dynamic(what), Message.unstructured(why), Message.unstructured(next));
     }
 
     /** Whether a kit's text says what to do next, so that no general advice should follow it. */

@@ -92,7 +92,7 @@ public final class LegacyTexts {
                         code, values.get().stream().map(Message::unstructured).toArray());
             }
         }
-        return Message.of(text);
+        return Message.dynamic(text);
     }
 
     /** A value is one word, unless it ends the sentence. */

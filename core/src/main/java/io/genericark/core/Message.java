@@ -1,5 +1,6 @@
 package io.genericark.core;
 
+import com.google.errorprone.annotations.CompileTimeConstant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -42,11 +43,26 @@ public record Message(
     }
 
     public static Message of(MessageId id, @Nullable Object... values) {
-        return of(id.template(), values);
+        return dynamic(id.template(), values);
     }
 
-    /** A message among the values stays one; everything else becomes a {@linkplain #literal literal}. */
-    public static Message of(String template, @Nullable Object... values) {
+    public static Message of(MessageCause cause, @Nullable Object... values) {
+        return dynamic(cause.template(), values);
+    }
+
+    /**
+     * A message among the values stays one; everything else becomes a {@linkplain #literal literal}. Error Prone requires a constant
+     * template, so that no text of a kit or a user is taken for ark's own words, and translated or numbered.
+     */
+    public static Message of(@CompileTimeConstant String template, @Nullable Object... values) {
+        return dynamic(template, values);
+    }
+
+    /**
+     * A message whose template is known only at run time, such as a stored one or a word from a table. Unless it has values or a
+     * translation, it is read back from English where it is shown. New code passes a constant to {@code of} instead.
+     */
+    public static Message dynamic(String template, @Nullable Object... values) {
         return new Message(template, Stream.of(values).map(Message::value).toList());
     }
 
@@ -59,7 +75,7 @@ public record Message(
      * One word is a literal. New code passes a template instead.
      */
     public static Message unstructured(String text) {
-        return text.contains(" ") ? of(text) : literal(text);
+        return text.contains(" ") ? dynamic(text) : literal(text);
     }
 
     private static Message value(@Nullable Object value) {

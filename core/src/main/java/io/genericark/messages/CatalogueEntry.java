@@ -34,7 +34,7 @@ public record CatalogueEntry(
     public List<String> texts(Language language) {
         return templates.stream()
                 .map(this::whole)
-                .map(template -> Message.of(
+                .map(template -> Message.dynamic(
                         template,
                         IntStream.rangeClosed(1, template.split("\\{}", -1).length - 1)
                                 .mapToObj(place -> "%" + place)

@@ -91,7 +91,7 @@ public enum Language {
     }
 
     public String text(String template, @Nullable Object... values) {
-        return text(Message.of(template, values));
+        return text(Message.dynamic(template, values));
     }
 
     public String text(Message message) {

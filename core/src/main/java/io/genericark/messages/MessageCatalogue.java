@@ -1,6 +1,7 @@
 package io.genericark.messages;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCause;
 import io.genericark.core.MessageId;
 import io.genericark.core.Severity;
 import io.genericark.messages.CatalogueEntry.Explanation;
@@ -9,10 +10,10 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The numbers of events, problems and alerts, with cause and action. Read from {@code catalogue.txt} on first use. Thread-safe. */
 public final class MessageCatalogue {
@@ -20,16 +21,6 @@ public final class MessageCatalogue {
 
     /** The beginning of a template whose first value is a whole sentence, followed by a reason or advice. */
     private static final Pattern CONTINUATION = Pattern.compile("\\{}(?:[:;.,] | \\(|\\z)");
-
-    /** Some reasons give these messages another number, which {@code numbers.txt} lists: a move after a failure is ARK2220, for example. */
-    private static final Set<MessageId> NUMBERED_BY_REASON = Set.of(
-            MessageId.SERVICE_MOVED,
-            MessageId.RESOURCE_OUT_OF_SERVICE,
-            MessageId.RELEASING_ALL,
-            MessageId.SWITCHOVER_OPERATION,
-            MessageId.SWITCHBACK_OPERATION,
-            MessageId.RESTORE_OPERATION,
-            MessageId.RESTART_OPERATION);
 
     private final SortedMap<String, CatalogueEntry> entries = new TreeMap<>();
 
@@ -59,20 +50,42 @@ public final class MessageCatalogue {
 
     /** Returns the number of the message's first sentence, or an empty string if it has none. */
     public static String numberOf(Message message) {
-        var id = message.id();
-        var first = message;
-        while (id == null
-                && !first.values().isEmpty()
-                && CONTINUATION.matcher(first.template()).lookingAt()) {
-            first = first.values().getFirst();
-            id = first.id();
-        }
+        var first = firstSentence(message);
+        var id = first.id();
         if (id == MessageId.NODE_PROBLEM
                 && !first.values().isEmpty()) { // it has the same number on its node and in the cluster
             var own = numberOf(first.values().getLast());
             return own.isEmpty() ? id.number() : own;
         }
-        return id == null || NUMBERED_BY_REASON.contains(id) ? TextNumbers.SHIPPED.of(message) : id.number();
+        if (id != null && !MessageCause.canRenumber(id)) {
+            return id.number();
+        }
+        var byCause = numberByCause(message);
+        return byCause.isPresent() ? byCause.get() : TextNumbers.SHIPPED.of(message); // it may have an earlier wording
+    }
+
+    /** The number that a {@link MessageCause} gives the message. The cause is the last value of its first sentence, or follows that sentence. */
+    static Optional<String> numberByCause(Message message) {
+        var id = firstSentence(message).id();
+        return id == null
+                ? Optional.empty()
+                : beginnings(message)
+                        .filter(part -> !part.values().isEmpty())
+                        .flatMap(part -> beginnings(part.values().getLast()))
+                        .flatMap(part -> MessageCause.of(part).flatMap(cause -> cause.numberOf(id)).stream())
+                        .findFirst();
+    }
+
+    private static Message firstSentence(Message message) {
+        return beginnings(message).filter(part -> part.id() != null).findFirst().orElse(message);
+    }
+
+    /** The message, then the sentence that it continues with a reason or advice, and so on. */
+    private static Stream<Message> beginnings(Message message) {
+        var continues = !message.values().isEmpty()
+                && CONTINUATION.matcher(message.template()).lookingAt();
+        return Stream.concat(
+                Stream.of(message), continues ? beginnings(message.values().getFirst()) : Stream.empty());
     }
 
     /** Returns the number of a text that was stored without its template, or an empty string if it has none. */

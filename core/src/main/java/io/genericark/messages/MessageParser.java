@@ -139,7 +139,7 @@ public final class MessageParser {
 
         Optional<Reading> read(String text) {
             if (phrases.contains(text)) {
-                return Optional.of(new Reading(Message.of(text), 0, true));
+                return Optional.of(new Reading(Message.dynamic(text), 0, true));
             }
             var known = readings.get(text);
             if (known != null) {

@@ -87,7 +87,7 @@ final class Samples {
             return added.get().absent();
         }
         if (STORED_AS_TEXT.contains(component.getDeclaringRecord()) && component.getType() == Message.class) {
-            return Message.of((String) value(String.class, level));
+            return Message.dynamic((String) value(String.class, level));
         }
         return component.getName().equals("formatLevel") ? level : value(component.getGenericType(), level);
     }

@@ -30,7 +30,7 @@ class StoredTextTest {
         var shorter = StoredText.shortened(StoredText.shortened(whole, 4_000), 120);
 
         assertThat(shorter.code()).isEqualTo(MessageCode.GIVEN_UP);
-        assertThat(shorter.values()).startsWith(Message.of("quickCheck"), Message.of(tag), Message.of("node-a"));
+        assertThat(shorter.values()).startsWith(Message.of("quickCheck"), Message.dynamic(tag), Message.of("node-a"));
         assertThat(shorter.text()).hasSizeLessThan(250);
         assertThat(StoredText.standsFor(shorter.text(), whole.text())).isTrue();
     }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.genericark.codec.Codec;
 import io.genericark.core.Message;
+import io.genericark.core.MessageCause;
+import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -71,8 +74,52 @@ class MessageNumbersTest {
         });
     }
 
+    @Test
+    void aCauseGivesItsNumberByItsConstantAndItsStoredWordsGiveTheSame() {
+        var missed = Message.of(MessageCause.TARGET_MISSED, "a", "b");
+        var move = Message.of(" from {} to {}", "a", "b");
+        var on = Message.of(" on {}", "b");
+        var unconfirmed = Message.of(MessageCause.START_UNCONFIRMED, "no answer");
+
+        assertNumber("ARK2220", moved(Message.of(MessageCause.OWNER_LOST, "a")));
+        assertNumber("ARK2220", moved(Message.of(MessageCause.OWNER_RESTARTED, "a")));
+        assertNumber("ARK2220", moved(Message.of(MessageCode.GIVEN_UP, "quickCheck", "web", "a", "down")));
+        assertNumber("ARK1213", Message.of(MessageId.RELEASING_ALL, Message.of(MessageCause.NODE_STARTING, "a")));
+        assertNumber("ARK1213", Message.of(MessageId.RELEASING_ALL, Message.of(MessageCause.NODE_LEFT, "a")));
+        assertNumber(
+                "ARK2120",
+                Message.of("{}: {}", Message.of(MessageId.RESOURCE_OUT_OF_SERVICE, "web", "a"), unconfirmed));
+        assertNumber("ARK2316", Message.of("{}: {}", Message.of(MessageId.SWITCHOVER_OPERATION, "web", move), missed));
+        assertNumber("ARK2316", Message.of("{}: {}", Message.of(MessageId.SWITCHBACK_OPERATION, "web", move), missed));
+        assertNumber("ARK2317", Message.of("{}: {}", Message.of(MessageId.RESTORE_OPERATION, "web", on), missed));
+        var restart = Message.of("{}: {}", Message.of(MessageId.RESTART_OPERATION, "web", on), missed);
+        assertNumber("ARK2317", Message.of("{}, {} times", restart, 2));
+    }
+
+    private static void assertNumber(String number, Message message) {
+        var stored = Codec.mapper().readValue(Codec.mapper().writeValueAsString(message), Message.class);
+        assertThat(MessageCatalogue.numberByCause(stored)).as(message.text()).hasValue(number);
+        assertThat(MessageCatalogue.numberOf(stored)).as(message.text()).isEqualTo(number);
+        assertThat(MessageCatalogue.numberOf(message.text())).as(message.text()).isEqualTo(number);
+    }
+
+    @Test
+    void onlyTheFirstCauseOfAMoveCountsAndNeverTheTextOfAUser() {
+        var lost = Message.of(MessageCause.OWNER_LOST, "a");
+
+        assertThat(MessageCatalogue.numberOf(moved(Message.of(MessageCode.SWITCHOVER_REQUESTED, "b", lost))))
+                .isEqualTo("ARK2201");
+        assertThat(MessageCatalogue.numberOf(moved(Message.literal(lost.template()))))
+                .isEqualTo("ARK2201");
+    }
+
+    private static Message moved(Message cause) {
+        var choice = Message.of("{} has the best priority ({}) of the nodes that can take it", "b", 2);
+        return Message.of(MessageId.SERVICE_MOVED, "web", "b", 2, Message.joined(List.of(cause, choice)));
+    }
+
     private static Message withNames(String template) {
-        return Message.of(
+        return Message.dynamic(
                 template,
                 Collections.nCopies(template.split("\\{}", -1).length - 1, "web")
                         .toArray());

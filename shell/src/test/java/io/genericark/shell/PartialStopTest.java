@@ -44,7 +44,7 @@ class PartialStopTest extends WithWebService {
     private void report(ResourceState state, String note) {
         cluster.owners = FakeCluster.Owners.NEVER;
         var epoch = cluster.state().placementOf(WEB).epoch();
-        cluster.submit(new Command.Report(Scene.A, 1, epoch, WEB, state, Message.of(note), 0));
+        cluster.submit(new Command.Report(Scene.A, 1, epoch, WEB, state, Message.dynamic(note), 0));
     }
 
     private Ran stop() {

@@ -53,7 +53,7 @@ class StopWarningsTest extends WithWebService {
 
     private void report(String note) {
         var epoch = cluster.state().placementOf(WEB).epoch();
-        cluster.submit(new Command.Report(Scene.A, 1, epoch, WEB, ResourceState.OSU, Message.of(note), 0));
+        cluster.submit(new Command.Report(Scene.A, 1, epoch, WEB, ResourceState.OSU, Message.dynamic(note), 0));
     }
 
     private List<String> warningsSince(ClusterState before) {

@@ -94,6 +94,7 @@ class ArchitectureTest {
                         "java.util",
                         "java.util.function",
                         "java.util.stream",
+                        "com.google.errorprone.annotations",
                         "org.jspecify.annotations")
                 .because("what the cluster decides must be replayable anywhere: no I/O, no threads, no logging, and no"
                         + " library that may come to decide differently in another version"));
@@ -269,6 +270,7 @@ class ArchitectureTest {
     void noFurtherClassHasAStringParsedForItsNumberOrTranslation() throws IOException {
         var parsing = Set.of(
                 ROOT + "core.Message.unstructured(java.lang.String)",
+                ROOT + "core.Message.dynamic(java.lang.String, [Ljava.lang.Object;)",
                 ROOT
                         + "core.Diagnostic.unstructured(io.genericark.core.Severity, java.lang.String, java.lang.String, java.lang.String)",
                 ROOT + "messages.Language.ownText(java.lang.String)");
@@ -281,7 +283,11 @@ class ArchitectureTest {
                         .map(access -> access.getOriginOwner().getName().replaceAll("^" + ROOT + "|\\$.*", ""))
                         .distinct())
                 .as("pass ark's own words as a Message with a template, and those of others as a plain value")
-                .contains("core.Diagnostic", "node.execution.KitDiagnostics", "shell.render.AuditText")
+                .contains(
+                        "core.Diagnostic",
+                        "messages.CatalogueEntry",
+                        "node.execution.KitDiagnostics",
+                        "shell.render.AuditText")
                 .isSubsetOf(allowed);
     }
 

@@ -1,5 +1,6 @@
 package io.genericark.core.advice;
 
+import com.google.errorprone.annotations.CompileTimeConstant;
 import io.genericark.core.Message;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ public record Advice(Message text, List<List<Remedy>> options) {
     }
 
     /** One option: the remedies among the values, one after the other. */
-    public static Advice steps(String template, Object... values) {
+    public static Advice steps(@CompileTimeConstant String template, Object... values) {
         var remedies = Stream.of(values)
                 .filter(Remedy.class::isInstance)
                 .map(Remedy.class::cast)
@@ -35,7 +36,7 @@ public record Advice(Message text, List<List<Remedy>> options) {
     }
 
     /** Several options: each remedy among the values, and the options of each advice. */
-    public static Advice choice(String template, Object... values) {
+    public static Advice choice(@CompileTimeConstant String template, Object... values) {
         return new Advice(
                 sentence(template, values),
                 Stream.of(values).flatMap(Advice::options).toList());
@@ -49,7 +50,7 @@ public record Advice(Message text, List<List<Remedy>> options) {
         };
     }
 
-    private static Message sentence(String template, Object... values) {
+    private static Message sentence(@CompileTimeConstant String template, Object... values) {
         return Message.of(
                 template,
                 Stream.of(values)

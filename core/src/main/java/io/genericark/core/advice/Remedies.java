@@ -1,5 +1,6 @@
 package io.genericark.core.advice;
 
+import com.google.errorprone.annotations.CompileTimeConstant;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -120,7 +121,8 @@ public final class Remedies {
         return request(new Command.StartCluster(), "ark cluster start");
     }
 
-    private static Remedy request(Command.OperatorCommand command, String template, Object... values) {
+    private static Remedy request(
+            Command.OperatorCommand command, @CompileTimeConstant String template, Object... values) {
         return new Remedy.Request(Message.of(template, values), command);
     }
 
@@ -134,17 +136,17 @@ public final class Remedies {
         return inspect("ark history events -f");
     }
 
-    public static Remedy inspect(String template, Object... values) {
+    public static Remedy inspect(@CompileTimeConstant String template, Object... values) {
         return new Remedy.Inspection(Message.of(template, values));
     }
 
-    public static Remedy decide(String template, Object... values) {
+    public static Remedy decide(@CompileTimeConstant String template, Object... values) {
         return new Remedy.Decision(Message.of(template, values));
     }
 
     // ---- work outside ark -----------------------------------------------------------------------------------------
 
-    public static Remedy work(Remedy.Task task, NodeId node, String template, Object... values) {
+    public static Remedy work(Remedy.Task task, NodeId node, @CompileTimeConstant String template, Object... values) {
         return new Remedy.Work(Message.of(template, values), task, node, null);
     }
 
@@ -152,7 +154,7 @@ public final class Remedies {
         return work(Remedy.Task.START_NODE, node, "systemctl start ark on {}", node);
     }
 
-    public static Remedy stopByHand(NodeId node, Tag tag, String template, Object... values) {
+    public static Remedy stopByHand(NodeId node, Tag tag, @CompileTimeConstant String template, Object... values) {
         return new Remedy.Work(Message.of(template, values), Remedy.Task.STOP_BY_HAND, node, tag);
     }
 

@@ -567,7 +567,7 @@ public sealed interface Command {
         }
 
         public Report(NodeId node, long incarnation, long epoch, Tag tag, ResourceState state, String note) {
-            this(node, incarnation, epoch, tag, state, Message.of(note), 0);
+            this(node, incarnation, epoch, tag, state, Message.dynamic(note), 0);
         }
     }
 

@@ -41,7 +41,7 @@ public final class CommandValidation {
             return problem(resource);
         }
         if (command instanceof Command.SetPolicy(Tag tag, Policy policy)) {
-            return policy.problem().map(Message::of);
+            return policy.problem().map(Message::dynamic);
         }
         if (command instanceof Command.SetNodeParameters(Tag tag, NodeId node, Map<String, String> parameters)) {
             return unusable(parameters.values());
@@ -84,7 +84,7 @@ public final class CommandValidation {
                         : Optional.empty())
                 .or(() -> unusable(Stream.concat(Stream.of(resource.id(), resource.kit()), texts)
                         .toList()))
-                .or(() -> resource.policy().problem().map(Message::of));
+                .or(() -> resource.policy().problem().map(Message::dynamic));
     }
 
     private static Optional<Message> problem(FencingSettings settings) {

@@ -1,5 +1,6 @@
 package io.genericark.core.command;
 
+import com.google.errorprone.annotations.CompileTimeConstant;
 import io.genericark.core.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +21,11 @@ public final class RejectedException extends RuntimeException {
         return refusal.text();
     }
 
-    public static RejectedException notFound(String template, @Nullable Object... values) {
+    public static RejectedException notFound(@CompileTimeConstant String template, @Nullable Object... values) {
         return new RejectedException(Rejection.Kind.NOT_FOUND, Message.of(template, values));
     }
 
-    public static RejectedException because(String template, @Nullable Object... values) {
+    public static RejectedException because(@CompileTimeConstant String template, @Nullable Object... values) {
         return because(Message.of(template, values));
     }
 
@@ -32,7 +33,7 @@ public final class RejectedException extends RuntimeException {
         return new RejectedException(Rejection.Kind.REFUSED, message);
     }
 
-    public static RejectedException stale(String template, @Nullable Object... values) {
+    public static RejectedException stale(@CompileTimeConstant String template, @Nullable Object... values) {
         return new RejectedException(Rejection.Kind.STALE, Message.of(template, values));
     }
 }

@@ -29,15 +29,14 @@ public enum DrillResult {
     }
 
     public Message word() {
-        return Message.of(
-                switch (this) {
-                    case SCHEDULED -> "is scheduled";
-                    case RUNNING -> "has begun";
-                    case PASSED -> "has passed";
-                    case FAILED -> "has failed";
-                    case REFUSED -> "was refused";
-                    case ABORTED -> "was aborted";
-                    case CANCELLED -> "was cancelled";
-                });
+        return switch (this) {
+            case SCHEDULED -> Message.of("is scheduled");
+            case RUNNING -> Message.of("has begun");
+            case PASSED -> Message.of("has passed");
+            case FAILED -> Message.of("has failed");
+            case REFUSED -> Message.of("was refused");
+            case ABORTED -> Message.of("was aborted");
+            case CANCELLED -> Message.of("was cancelled");
+        };
     }
 }

@@ -191,7 +191,7 @@ public final class ClusterProblems {
                                 "{}; copies catch up only while it runs: {}",
                                 ReplicationProblems.DATA_STATUS,
                                 Remedies.start(tag));
-                var next = copy == null || copy.next().isEmpty() ? usual : Advice.inWords(Message.of(copy.next()));
+                var next = copy == null || copy.next().isEmpty() ? usual : Advice.inWords(Message.dynamic(copy.next()));
                 var why = Message.unstructured(copy == null ? "no check has reported it" : copy.why());
                 ofResource(Problem.warning(Kind.FINDING, "data " + tag + " " + node, tag, what, next)
                         .withWhy(why));

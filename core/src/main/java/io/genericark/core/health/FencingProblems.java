@@ -132,9 +132,6 @@ public final class FencingProblems {
                 && FencingNeed.of(state, id) == FencingNeed.NONE) {
             reasons.add(Message.of("it is not shut down, because no other node would start its services"));
         }
-        var start = fencing != null && fencing.settings().startsAgain(id)
-                ? "wait for {} to boot; if it stays off, start its machine"
-                : "start the machine of {}";
         var next = FailedStops.isPending(state, id)
                 ? Advice.of(Remedies.why(id))
                 : by == null
@@ -142,7 +139,13 @@ public final class FencingProblems {
                                 "{}; {}",
                                 Remedies.why(id),
                                 Remedies.work(Remedy.Task.START_NODE, id, "start ark or its machine again"))
-                        : Advice.of(Remedies.work(Remedy.Task.START_NODE, id, start, id));
+                        : Advice.of(Remedies.work(
+                                Remedy.Task.START_NODE,
+                                id,
+                                fencing != null && fencing.settings().startsAgain(id)
+                                        ? "wait for {} to boot; if it stays off, start its machine"
+                                        : "start the machine of {}",
+                                id));
         return Problem.error(Kind.LOST_NODE, "lost " + id, id, Message.of(MessageId.NODE_IS_LOST, id), next)
                 .withWhy(Message.joined(reasons));
     }

@@ -174,11 +174,13 @@ public final class ServiceProblems {
 
     private Message question(Hierarchy hierarchy, Placement placement, Message to) {
         var question = Message.of("{}. May it fail over to {}?", placement.cause(), to);
-        var otherwise = FailoverLimits.policy(state, hierarchy).unanswered() == FailoverAnswer.APPROVE
-                ? "{} Without an answer, it fails over {}"
-                : "{} Without an answer, it stays as it is {}";
         return view.countdown(hierarchy.name())
-                .map(left -> Message.of(otherwise, question, DurationText.in(view.millisLeft(left))))
+                .map(left -> Message.of(
+                        FailoverLimits.policy(state, hierarchy).unanswered() == FailoverAnswer.APPROVE
+                                ? "{} Without an answer, it fails over {}"
+                                : "{} Without an answer, it stays as it is {}",
+                        question,
+                        DurationText.in(view.millisLeft(left))))
                 .orElse(question);
     }
 

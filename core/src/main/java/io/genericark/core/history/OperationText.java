@@ -1,6 +1,8 @@
 package io.genericark.core.history;
 
+import com.google.errorprone.annotations.CompileTimeConstant;
 import io.genericark.core.Message;
+import io.genericark.core.MessageCause;
 import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
@@ -62,7 +64,7 @@ final class OperationText {
         return switch (operation.kind()) {
             case FAILOVER, RECOVERY, SWITCHOVER, SWITCHBACK, RESTORE, RESTART ->
                 route.missed()
-                        ? Message.of("in service on {}, not on {}", route.to(), route.asked())
+                        ? Message.of(MessageCause.TARGET_MISSED, route.to(), route.asked())
                         : Message.of("in service");
             case REMOVE -> Message.of("out of service");
             case NODE_SUSPECTED -> Message.of("heard again");
@@ -70,7 +72,7 @@ final class OperationText {
         };
     }
 
-    private static Message place(String template, @Nullable NodeId node) {
+    private static Message place(@CompileTimeConstant String template, @Nullable NodeId node) {
         return node == null ? NOTHING : Message.of(template, node);
     }
 }

@@ -73,18 +73,21 @@ public record LocalResource(
 
     /** What the operator should know about it; empty when there is nothing to say. */
     public Message note() {
+        if (state instanceof LocalState.Restored restored) {
+            return restored.note();
+        }
         if (!(state instanceof LocalState.In in)) {
-            return state instanceof LocalState.Silent silent ? silent.message() : Message.of(state.reason());
+            return state instanceof LocalState.Silent silent ? silent.message() : Message.dynamic(state.reason());
         }
         var warning = in.warning();
         if (deep.warning().isEmpty()) {
             return warning;
         }
         if (warning.code() == null) {
-            return Message.of(warning.isEmpty() ? deep.warning() : warning + "; " + deep.warning());
+            return Message.dynamic(warning.isEmpty() ? deep.warning() : warning + "; " + deep.warning());
         }
         var values = new ArrayList<>(warning.values()); // the last one is the reason
-        values.add(Message.of(values.removeLast() + "; " + deep.warning()));
+        values.add(Message.dynamic(values.removeLast() + "; " + deep.warning()));
         return new Message(warning.template(), values, warning.code());
     }
 
@@ -143,7 +146,7 @@ public record LocalResource(
     }
 
     public LocalResource in(long now, long nextCheck, String warning) {
-        return in(now, nextCheck, Message.of(warning), null, CheckStreak.NONE);
+        return in(now, nextCheck, Message.dynamic(warning), null, CheckStreak.NONE);
     }
 
     private LocalResource in(
@@ -171,7 +174,7 @@ public record LocalResource(
         return in(
                 now,
                 nextCheck,
-                Message.of(warning),
+                Message.dynamic(warning),
                 new LocalState.Drift(what, LocalState.Repair.PENDING),
                 CheckStreak.NONE);
     }
@@ -198,7 +201,7 @@ public record LocalResource(
 
     /** Keeps the resource in service with the drift that a recover did not repair. */
     public LocalResource stillDrifted(long now, long nextCheck, String warning) {
-        return in(now, nextCheck, Message.of(warning), drift(), CheckStreak.NONE);
+        return in(now, nextCheck, Message.dynamic(warning), drift(), CheckStreak.NONE);
     }
 
     /** Keeps the resource in service after an inconclusive check. */

@@ -19,9 +19,14 @@ public sealed interface LocalState {
      *
      * @param untilNanos when the time of the restore is over, which includes that a check confirms it
      * @param warning what the restore warned of
-     * @param reason what the first check that did not confirm it found; empty before that
+     * @param note what the first check that did not confirm it found; empty before that
      */
-    public record Restored(long untilNanos, long nextCheckNanos, String warning, String reason) implements LocalState {}
+    public record Restored(long untilNanos, long nextCheckNanos, String warning, Message note) implements LocalState {
+        @Override
+        public String reason() {
+            return note.text();
+        }
+    }
 
     /** The resource was left running while this node was stopped: a quickCheck shows whether it still runs. */
     public record Adopted(String reason) implements LocalState {}

@@ -1,5 +1,6 @@
 package io.genericark.core.replication;
 
+import com.google.errorprone.annotations.CompileTimeConstant;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
@@ -209,7 +210,7 @@ public record PromotionRule(
                         needed.stream().map(NodeId::value).collect(Collectors.joining(" or ")));
     }
 
-    private static Refused refused(String template, Object... values) {
+    private static Refused refused(@CompileTimeConstant String template, Object... values) {
         return new Refused(Message.of(template, values));
     }
 

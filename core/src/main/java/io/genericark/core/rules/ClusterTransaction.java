@@ -239,7 +239,7 @@ public final class ClusterTransaction {
     }
 
     public void status(Tag tag, NodeId node, ResourceState state, String note) {
-        status(tag, node, state, has(Feature.MESSAGE_CODES) ? Message.of(note) : LegacyTexts.read(note), atMillis);
+        status(tag, node, state, has(Feature.MESSAGE_CODES) ? Message.dynamic(note) : LegacyTexts.read(note), atMillis);
     }
 
     public void status(Tag tag, NodeId node, ResourceState state, Message note, long sinceMillis) {

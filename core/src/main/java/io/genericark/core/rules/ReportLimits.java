@@ -146,7 +146,7 @@ public final class ReportLimits {
         if (part.code() != null) {
             return shortened(part, most);
         }
-        return StoredText.bytes(part.text()) <= most ? part : Message.of(shortened(part.text(), most));
+        return StoredText.bytes(part.text()) <= most ? part : Message.dynamic(shortened(part.text(), most));
     }
 
     private static List<Diagnostic> worstFirst(List<Diagnostic> problems) {

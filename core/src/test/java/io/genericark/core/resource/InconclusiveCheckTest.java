@@ -42,7 +42,7 @@ class InconclusiveCheckTest {
     }
 
     private CommandResult report(long atMillis, ResourceState to, String note) {
-        return report(atMillis, to, Message.of(note));
+        return report(atMillis, to, Message.dynamic(note));
     }
 
     private CommandResult report(long atMillis, ResourceState to, Message note) {

@@ -49,11 +49,15 @@ final class ConnectedUser {
             return node.service().answer(request, requester());
         }
         node.service().denied(request, requester(), permission);
-        var limit = permission == Permission.READ
-                ? "{} has read-only access: no changes and no kit runs. Nothing was done. Full access: {}"
-                : "{} is an operator, and may start, stop, move and check services, but not define or force anything."
-                        + " Nothing was done. Full access: {}";
-        return new AdminReply.Failed(Failure.NOT_PERMITTED, Message.of(limit, requester(), node.whoMayChange()));
+        return new AdminReply.Failed(
+                Failure.NOT_PERMITTED,
+                Message.of(
+                        permission == Permission.READ
+                                ? "{} has read-only access: no changes and no kit runs. Nothing was done. Full access: {}"
+                                : "{} is an operator, and may start, stop, move and check services, but not define or force anything."
+                                        + " Nothing was done. Full access: {}",
+                        requester(),
+                        node.whoMayChange()));
     }
 
     /** Whether an operator asks for the description of a kit that a resource uses, as commands that check a resource do first. */

@@ -32,7 +32,7 @@ public record DisruptionBudget(ClusterState state, NodeReport report) {
     /** The disruption is not allowed yet: for example, other voters have to come back first. */
     public record Later(Message why, String next) implements Answer {
         public Later(String why, String next) {
-            this(Message.of(why), next);
+            this(Message.dynamic(why), next);
         }
     }
 

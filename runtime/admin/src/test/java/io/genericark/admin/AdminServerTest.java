@@ -70,7 +70,7 @@ class AdminServerTest {
     }
 
     private static ClusterEvent event(long index, String text) {
-        return new ClusterEvent(index, 0, Severity.INFO, "web", Message.of(text), "");
+        return new ClusterEvent(index, 0, Severity.INFO, "web", Message.dynamic(text), "");
     }
 
     @AfterEach

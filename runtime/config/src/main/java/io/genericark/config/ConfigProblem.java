@@ -26,7 +26,7 @@ public record ConfigProblem(String where, Diagnostic diagnostic) {
         return language.text(
                 "{}: {}: {}\n    why:  {}\n    next: {}",
                 where,
-                Message.of(diagnostic.severity().name().toLowerCase(Locale.ROOT)),
+                Message.dynamic(diagnostic.severity().name().toLowerCase(Locale.ROOT)),
                 diagnostic.title(),
                 diagnostic.reason(),
                 diagnostic.advice());

@@ -32,6 +32,6 @@ public enum ShellCommand {
     }
 
     Message help() {
-        return Message.of("Usage: {}\n{}\nOnly in the interactive shell.\n", usage, Message.of(description));
+        return Message.of("Usage: {}\n{}\nOnly in the interactive shell.\n", usage, Message.dynamic(description));
     }
 }

@@ -45,7 +45,7 @@ record UsageProblem(Message text, Message advice) {
         return Message.of(
                 "Did you mean: {}?",
                 commands.stream()
-                        .map(each -> Message.of(each))
+                        .map(each -> Message.dynamic(each))
                         .reduce((one, other) -> Message.of("{} or {}", one, other))
                         .orElseThrow());
     }
@@ -81,7 +81,7 @@ record UsageProblem(Message text, Message advice) {
                                 command.qualifiedName(),
                                 String.join(", ", command.subcommands().keySet())),
                         help(command))
-                : new UsageProblem(Message.of(message(e)), usage);
+                : new UsageProblem(Message.dynamic(message(e)), usage);
     }
 
     /** Whether the error is that a subcommand is missing. picocli has no exception type of its own for that. */

@@ -66,7 +66,7 @@ public final class NodeText {
     }
 
     private void line(String name, Object value) {
-        text.append(layout.label(Message.of(name), NAME_COLUMNS))
+        text.append(layout.label(Message.dynamic(name), NAME_COLUMNS))
                 .append(layout.translate("{}", value))
                 .append(System.lineSeparator());
     }

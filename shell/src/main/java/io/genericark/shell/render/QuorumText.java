@@ -14,7 +14,7 @@ public final class QuorumText {
         var written = consensus.diskWrittenMillisAgo();
         return page.translate(
                         "quorum     {}: {} reaches {} of {} voters, {} are needed\n",
-                        Message.of(quorum.quorum()),
+                        Message.dynamic(quorum.quorum()),
                         node,
                         quorum.reached(),
                         quorum.voters(),
@@ -24,7 +24,7 @@ public final class QuorumText {
                 + page.translate("lease      {}\n", NodeText.lease(quorum.leaseLeftMillis()))
                 + page.translate(
                         "consensus  {}, leader {}, term {}, applied {} of {}\n",
-                        Message.of(consensus.role()),
+                        Message.dynamic(consensus.role()),
                         consensus.leader().isEmpty() ? page.translate("unknown") : consensus.leader(),
                         consensus.term(),
                         consensus.applied(),

@@ -285,7 +285,7 @@ public final class ResourceText {
     }
 
     private void line(String name, Object value) {
-        line(Message.of(name), value);
+        line(Message.dynamic(name), value);
     }
 
     private void line(Message name, Object value) {

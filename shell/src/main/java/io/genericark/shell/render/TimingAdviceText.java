@@ -51,7 +51,7 @@ public record TimingAdviceText(Page page, ZoneId zone) {
         lines.add(Message.of(
                 "A lease of {} ms is the minimum for the longest delay. {}",
                 advice.neededLeaseMillis(),
-                Message.of(reason(advice))));
+                Message.dynamic(reason(advice))));
         if (advice.advised().fenceMillis() > advice.present().fenceMillis()) {
             lines.add(Message.of("The release time is twice the time by which a guard woke late."));
         }

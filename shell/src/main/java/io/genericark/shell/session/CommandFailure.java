@@ -11,7 +11,7 @@ public final class CommandFailure extends RuntimeException {
     private final transient Message message;
 
     public CommandFailure(Exit exit, String text) {
-        this(exit, Message.of(text));
+        this(exit, Message.dynamic(text));
     }
 
     public CommandFailure(Exit exit, Message message) {

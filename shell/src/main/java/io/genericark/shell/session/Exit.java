@@ -31,7 +31,7 @@ public enum Exit {
 
     /** The failure of a command that ends with this code. */
     public CommandFailure failure(String template, @Nullable Object... values) {
-        return failure(Message.of(template, values));
+        return failure(Message.dynamic(template, values));
     }
 
     public CommandFailure failure(Message message) {

@@ -79,11 +79,11 @@ public record Place(Path directory, Kind kind) {
                     "you may not write to {}. Next: {}",
                     existing,
                     Message.of(
-                            kind == Kind.MACHINE
-                                    ? (Platform.isWindows()
+                            kind != Kind.MACHINE
+                                    ? "choose another directory"
+                                    : Platform.isWindows()
                                             ? "run ark init as an administrator"
-                                            : "sudo ark init; or, for a node of your own: ark init --directory DIR")
-                                    : "choose another directory"));
+                                            : "sudo ark init; or, for a node of your own: ark init --directory DIR"));
         }
     }
 

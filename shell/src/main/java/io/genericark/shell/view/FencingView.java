@@ -21,10 +21,12 @@ public final class FencingView {
         if (fencing == null) {
             return "";
         }
-        var template = fencing.settings().mode() == FencingMode.BEFORE
-                ? "fencing with {}, before a takeover: {}"
-                : "fencing with {}, after a takeover: {}";
-        return Message.of(template, fencing.settings().kit(), Message.of(readiness(snapshot, fencing)))
+        return Message.of(
+                        fencing.settings().mode() == FencingMode.BEFORE
+                                ? "fencing with {}, before a takeover: {}"
+                                : "fencing with {}, after a takeover: {}",
+                        fencing.settings().kit(),
+                        Message.dynamic(readiness(snapshot, fencing)))
                 .text();
     }
 

@@ -95,8 +95,9 @@ public record NodeRow(
     /** The node's state, with its cause and how long ago it began. */
     Message presenceText(ClusterSnapshot snapshot) {
         var known = snapshot.state().nodes().get(new NodeId(node));
-        var is =
-                state.equals("lost") ? Message.of("{} is lost", node) : Message.of("{} is {}", node, Message.of(state));
+        var is = state.equals("lost")
+                ? Message.of("{} is lost", node)
+                : Message.of("{} is {}", node, Message.dynamic(state));
         return known == null || known.cause().text().isEmpty()
                 ? is
                 : Message.of(

@@ -40,20 +40,20 @@ public sealed interface Progress {
 
     record Going(Message message) implements Progress {
         public Going(String text) {
-            this(Message.of(text));
+            this(Message.dynamic(text));
         }
     }
 
     record Done(Message message) implements Progress {
         public Done(String text) {
-            this(Message.of(text));
+            this(Message.dynamic(text));
         }
     }
 
     /** The command will not reach its goal without help. */
     record Failed(Message message) implements Progress {
         public Failed(String text) {
-            this(Message.of(text));
+            this(Message.dynamic(text));
         }
     }
 

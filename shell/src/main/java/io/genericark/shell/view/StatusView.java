@@ -80,7 +80,7 @@ public record StatusView(
                 hierarchies,
                 resources,
                 problems,
-                Message.of(snapshot.report().store().text()),
+                Message.dynamic(snapshot.report().store().text()),
                 snapshot.report().upgrade(),
                 FencingView.line(snapshot),
                 ClusterProblems.notes(snapshot.view(), snapshot.knowledge()).stream()

@@ -1,6 +1,7 @@
 package io.genericark.core.node.machine;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCause;
 import io.genericark.core.MessageId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
@@ -52,7 +53,7 @@ final class NodeLifecycle {
     private static void notCurrent(NodeStep step) {
         var node = step.cluster.nodes().get(step.self);
         if (node != null && node.presence() == MembershipState.LEFT) {
-            step.releaseAll(Severity.INFO, Message.of("{} left the cluster cleanly", step.self));
+            step.releaseAll(Severity.INFO, Message.of(MessageCause.NODE_LEFT, step.self));
         } else {
             step.releaseAll(Severity.WARNING, "the cluster has declared this incarnation of " + step.self + " lost");
         }

@@ -1,5 +1,7 @@
 package io.genericark.core.node.resources;
 
+import io.genericark.core.Message;
+import io.genericark.core.MessageCause;
 import io.genericark.core.Safeguard;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.CheckStreak;
@@ -31,7 +33,7 @@ final class RestoredService {
     static LocalResource of(NodeStep step, Resource resource, LocalResource local, ActionResult result) {
         var running = local.running();
         return running != null && step.keeps(Safeguard.RESTORE_IS_CONFIRMED)
-                ? local.with(new LocalState.Restored(running.deadlineNanos(), step.now, result.warning(), ""))
+                ? local.with(new LocalState.Restored(running.deadlineNanos(), step.now, result.warning(), Message.EMPTY))
                 : local.in(step.now, ActionOutcomes.nextCheck(step, resource), result.warning());
     }
 
@@ -59,8 +61,8 @@ final class RestoredService {
                 && !mayRunWithoutProcesses(step, resource);
         if (!hasEnded && (step.now < restored.untilNanos() || !enough)) {
             var reason = restored.reason().isEmpty()
-                    ? "restore reported success, but quickCheck does not confirm it yet: " + result.reason()
-                    : restored.reason();
+                    ? Message.of(MessageCause.START_UNCONFIRMED, Message.unstructured(result.reason()))
+                    : restored.note();
             var next = step.now + pauseNanos(checks);
             var last = step.now < restored.untilNanos() ? Math.min(next, restored.untilNanos()) : next;
             return local.with(new LocalState.Restored(restored.untilNanos(), last, restored.warning(), reason), checks);

@@ -12,13 +12,11 @@ import io.genericark.core.rules.releases.BlockedStops;
 import io.genericark.core.rules.releases.UnreleasedResources;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.HealthVerdict;
-import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -133,13 +131,18 @@ public final class Candidates {
         if (state.isStopped()) {
             return Message.of(MessageId.CLUSTER_IS_STOPPED);
         }
-        if (node.presence() != MembershipState.JOINED) {
-            return Message.of("it is " + node.presence().name().toLowerCase(Locale.ROOT));
+        var absence = switch (node.presence()) {
+            case JOINED -> null;
+            case ABSENT -> Message.of("it is absent");
+            case LEAVING -> Message.of("it is leaving");
+            case LEFT -> Message.of("it is left");
+            case LOST -> Message.of("it is lost");
+        };
+        if (absence != null) {
+            return absence;
         }
         if (!modes.contains(node.mode())) {
-            return node.mode() == NodeMode.STANDBY
-                    ? Message.of("it is drained")
-                    : Message.of("it is in " + node.mode().name().toLowerCase(Locale.ROOT));
+            return node.mode() == NodeMode.STANDBY ? Message.of("it is drained") : Message.of("it is in maintenance");
         }
         for (var tag : hierarchy.members()) {
             var resource = state.resources().get(tag);

@@ -101,17 +101,17 @@ public final class NodeModes {
     }
 
     private static Message words(ClusterTransaction tx, NodeId node, NodeMode mode) {
-        return Message.of(
-                switch (mode) {
-                    case ONLINE -> "online";
-                    case STANDBY -> "drained: it hands over its resources and gets no new ones";
-                    case MAINTENANCE ->
+        return switch (mode) {
+            case ONLINE -> Message.of("online");
+            case STANDBY -> Message.of("drained: it hands over its resources and gets no new ones");
+            case MAINTENANCE ->
+                Message.of(
                         tx.kits.canLeaveRunning(node)
                                 ? "in maintenance: it keeps its resources, and none is checked, recovered or moved. If ark is"
                                         + " stopped there, they keep running, unprotected until it is started again"
                                 : "in maintenance: it keeps its resources, and none is checked, recovered or moved. If ark is"
-                                        + " stopped there, Windows stops them, too";
-                });
+                                        + " stopped there, Windows stops them, too");
+        };
     }
 
     /** The resources stay wanted, so the state remembers what to start. */

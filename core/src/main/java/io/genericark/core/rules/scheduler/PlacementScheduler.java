@@ -1,6 +1,7 @@
 package io.genericark.core.rules.scheduler;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCause;
 import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
@@ -32,7 +33,6 @@ import io.genericark.core.state.Feature;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import java.util.ArrayList;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -118,9 +118,12 @@ public final class PlacementScheduler {
         if (node == null) {
             return Message.of("{} is gone", owner);
         }
-        return node.incarnation() == incarnation
-                ? Message.of("{} is " + node.presence().name().toLowerCase(Locale.ROOT), owner)
-                : Message.of("{} was restarted", owner);
+        if (node.incarnation() != incarnation) {
+            return Message.of(MessageCause.OWNER_RESTARTED, owner);
+        }
+        return node.presence() == MembershipState.LOST
+                ? Message.of(MessageCause.OWNER_LOST, owner)
+                : Message.of("{} is left", owner);
     }
 
     private static boolean isCurrent(ClusterTransaction tx, NodeId owner, long incarnation) {

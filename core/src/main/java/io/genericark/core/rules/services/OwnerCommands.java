@@ -131,7 +131,8 @@ public final class OwnerCommands {
 
     /** True when a node has given a hierarchy up because of a quickCheck, by its entry in {@code Placement.failedOn}. */
     public static boolean isFailedCheck(Message why) {
-        return why.is(MessageCode.GIVEN_UP) && why.values().getFirst().equals(Message.of(Action.QUICK_CHECK.word()));
+        return why.is(MessageCode.GIVEN_UP)
+                && why.values().getFirst().equals(Message.dynamic(Action.QUICK_CHECK.word()));
     }
 
     public static void released(ClusterTransaction tx, Command.Released c) {

@@ -93,7 +93,7 @@ record ReadinessChecks(NodeId self, CheckPort outside, Supplier<Optional<Diagnos
                 ? new RehearsalFindings(
                         List.of(),
                         List.of(Diagnostic.error(
-                                Message.of("its {} failed", Message.of(action.word())), why, Message.EMPTY)),
+                                Message.of("its {} failed", Message.dynamic(action.word())), why, Message.EMPTY)),
                         List.of(Diagnostic.warning(
                                 what,
                                 Message.of("it failed"),

@@ -315,7 +315,7 @@ public final class ReadinessScheduler {
                 .flatMap(result -> result.worse().stream()
                         .filter(problem -> reported(result.tag()).stream().noneMatch(problem::isAbout))
                         .map(problem -> Diagnostic.warning(
-                                Message.of(MessageCode.REHEARSAL_WORSE, result.tag(), Message.of(problem.what())),
+                                Message.of(MessageCode.REHEARSAL_WORSE, result.tag(), Message.dynamic(problem.what())),
                                 problem.reason(),
                                 problem.advice().isEmpty()
                                         ? Message.of("ark doctor {} --deep", result.tag())

@@ -56,7 +56,7 @@ final class HeartbeatProblems {
             if (isArriving(cause, paths, now)) {
                 found.add(Diagnostic.warning(
                         Message.of(MessageId.HEARTBEAT_REJECTED),
-                        Message.of(cause.why()),
+                        Message.dynamic(cause.why()),
                         Message.literal("ark node list")));
             }
         }

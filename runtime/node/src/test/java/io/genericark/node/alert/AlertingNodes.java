@@ -108,8 +108,8 @@ final class AlertingNodes {
                     joining.contains(id)
                             ? Standing.JOINING
                             : obstacle.isEmpty() ? Standing.WITH_QUORUM : Standing.JOINED,
-                    Message.of(obstacle),
-                    Message.of(reboots.getOrDefault(id, "")),
+                    Message.dynamic(obstacle),
+                    Message.dynamic(reboots.getOrDefault(id, "")),
                     log.now,
                     log.now));
         }
@@ -218,7 +218,7 @@ final class AlertingNodes {
     }
 
     boolean isRebootAlertDelivered(NodeId id, String rebootReason) {
-        return Objects.requireNonNull(running.get(id)).monitor.isRebootAlertDelivered(Message.of(rebootReason));
+        return Objects.requireNonNull(running.get(id)).monitor.isRebootAlertDelivered(Message.dynamic(rebootReason));
     }
 
     void configure(String text) throws IOException {

@@ -68,7 +68,7 @@ final class ClusterStartCommand extends Subcommand implements Callable<Integer> 
                     rest);
         }
         var services = ClusterStop.services(state, Hierarchies.all(state));
-        return submitter().all(start.commands(), Message.of(rest), wait, now -> started(now, services));
+        return submitter().all(start.commands(), Message.dynamic(rest), wait, now -> started(now, services));
     }
 
     private String rest(List<Tag> held) {

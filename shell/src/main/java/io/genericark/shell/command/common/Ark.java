@@ -186,11 +186,11 @@ public final class Ark {
     }
 
     public String translate(String template, @Nullable Object... values) {
-        return translate(Message.of(template, values));
+        return translate(Message.dynamic(template, values));
     }
 
     public void printErr(String template, @Nullable Object... values) {
-        printErr(Message.of(template, values));
+        printErr(Message.dynamic(template, values));
     }
 
     public void printErr(Message message) {

@@ -153,7 +153,7 @@ public final class CommandSubmitter {
 
     /** Says that no command is needed. */
     public int unchanged(String why) {
-        var answer = new Answer(0, List.of(), Optional.of(Message.of(why)));
+        var answer = new Answer(0, List.of(), Optional.of(Message.dynamic(why)));
         return finish("unchanged", answer, sentence(answer));
     }
 

@@ -33,7 +33,7 @@ public record Dialogue(Ark ark) {
                 }
                 object(e.message());
             } catch (IllegalArgumentException e) {
-                object(Message.of(String.valueOf(e.getMessage())));
+                object(Message.dynamic(String.valueOf(e.getMessage())));
             }
         }
     }

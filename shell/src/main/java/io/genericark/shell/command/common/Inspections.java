@@ -47,7 +47,7 @@ public final class Inspections {
             throw Exit.FAILED.failure(
                     "cannot take a snapshot of {}: {}, {}. Nothing was written.",
                     tag,
-                    Message.of(seen.outcome()),
+                    Message.dynamic(seen.outcome()),
                     Message.unstructured(seen.reason()));
         }
         return lines(seen);

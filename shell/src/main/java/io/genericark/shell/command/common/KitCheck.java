@@ -78,10 +78,10 @@ public final class KitCheck {
                         "kit {} of {} cannot {}. Next, for the whole service: ark doctor {} --deep",
                         kit,
                         tag,
-                        Message.of(cannot),
+                        Message.dynamic(cannot),
                         tag)
                 : Exit.REFUSED.failure(
-                        "kit {} of {} cannot {}. Next: ark kit show {}", kit, tag, Message.of(cannot), kit);
+                        "kit {} of {} cannot {}. Next: ark kit show {}", kit, tag, Message.dynamic(cannot), kit);
     }
 
     /** Fails if the kit cannot replicate as the policy asks. A kit that is yet to be pushed has no known abilities, and passes. */

@@ -143,7 +143,7 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
     }
 
     private String written(String heading, List<List<String>> commands) {
-        return "\n" + translate(Message.of(heading))
+        return "\n" + translate(Message.dynamic(heading))
                 + commands.stream()
                         .map(words -> "\n  ark " + new WrittenCommand(words.toArray(String[]::new)))
                         .collect(Collectors.joining());

@@ -45,7 +45,7 @@ public record PolicyType<V>(
             "1MB", "a whole number such as 100, or a size such as 64kB or 1MB", Amounts::parse, Amounts::text);
 
     private PolicyType(String sample, String accepted, Function<String, V> parser, Function<V, String> printer) {
-        this(sample, accepted, parser, printer, (name, value) -> problem(name, Message.of(accepted), value));
+        this(sample, accepted, parser, printer, (name, value) -> problem(name, Message.dynamic(accepted), value));
     }
 
     private static Message problem(String name, Message accepted, String value) {

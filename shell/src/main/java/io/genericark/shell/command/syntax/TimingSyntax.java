@@ -70,6 +70,6 @@ public final class TimingSyntax {
 
     private static CommandFailure wrong(String template, Object... values) {
         return Exit.USAGE.failure(
-                "{}; nothing was changed. Next: give {}", Message.of(template, values), Message.of(KNOWN));
+                "{}; nothing was changed. Next: give {}", Message.dynamic(template, values), Message.of(KNOWN));
     }
 }

@@ -65,7 +65,7 @@ public final class ResourceForms {
                 parameter.mustBeGiven(),
                 PasswordHints.isPassword(parameter.name()),
                 parameter.defaultText(),
-                Message.of(parameter.help()),
+                Message.dynamic(parameter.help()),
                 parameter.choices());
     }
 
@@ -77,7 +77,7 @@ public final class ResourceForms {
                         false,
                         false,
                         row.origin() == PolicyGroup.Default.FIXED ? row.text(group.defaults()) : "",
-                        Message.of(row.summary()),
+                        Message.dynamic(row.summary()),
                         row.type().choices()));
     }
 }
