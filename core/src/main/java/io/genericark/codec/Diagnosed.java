@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Severity;
 
-/** A record with a diagnostic; in JSON documents the diagnostic is the fields severity, text and next. */
+/** Implemented by a record that has a diagnostic, so that JSON documents show the diagnostic as the fields severity, text and next. */
 public interface Diagnosed {
     @JsonIgnore
     Diagnostic diagnostic();

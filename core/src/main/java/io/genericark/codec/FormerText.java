@@ -41,7 +41,7 @@ public final class FormerText {
         }
     }
 
-    /** For the title of a diagnostic, of which version 0.4.0 keeps the code and its values. */
+    /** Writes the title of a diagnostic, of which version 0.4.0 keeps the code and its values. */
     static final class TitleSerializer extends MessageJson.TextSerializer {
         @Override
         public void serialize(Message title, JsonGenerator to, SerializationContext context) {

@@ -15,9 +15,9 @@ import tools.jackson.databind.deser.std.StdDeserializer;
 import tools.jackson.databind.ser.std.StdSerializer;
 
 /**
- * A message is its code and its values, its template and its values, or without values a string. Codes are written only where the attribute
- * {@link #CODES} says that every reader knows them. Elsewhere {@link LegacyTexts} stand for them, so a message is read back the same at every
- * format level.
+ * Writes and reads a {@link Message} as JSON: as its code and its values, as its template and its values, or without values as a string.
+ * Codes are written only where the attribute {@link #CODES} says that every reader knows them. Elsewhere {@link LegacyTexts} stand for
+ * them, so a message is read back the same at every format level.
  *
  * <p>Among values, a string of one word is a literal and a longer one is not. The opposite case is written as a template without values,
  * which earlier versions read as they read the string. Only a log or snapshot without codes never has it, and so has their bytes.
@@ -73,7 +73,7 @@ final class MessageJson {
         return text.contains(" ") ? LegacyTexts.read(text, List.of()) : Message.literal(text);
     }
 
-    /** For a property that earlier versions read as a string. */
+    /** Writes a message into a property that earlier versions read as a string. */
     static class TextSerializer extends Serializer {
         @Override
         Message withoutCodes(Message message) {
@@ -116,7 +116,7 @@ final class MessageJson {
         }
     }
 
-    /** For a property in which earlier versions wrote the values into the sentence. */
+    /** Reads a property in which earlier versions wrote the values into the sentence. */
     static final class TextDeserializer extends Deserializer {
         @Override
         Message read(String text) {

@@ -23,7 +23,7 @@ public record Diagnostic(Severity severity, Message title, Message reason, Messa
         return new Diagnostic(Severity.WARNING, title, reason, advice);
     }
 
-    /** Worth knowing, but it needs no action. */
+    /** Creates a note: something that is worth knowing, but needs no action. */
     public static Diagnostic note(Message title, Message reason, Message advice) {
         return new Diagnostic(Severity.INFO, title, reason, advice);
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class LegacyTexts {
     private static final String PLACE = "{}";
 
-    /** Those that were also stored as one text, with the values in it. None is so plain that a kit would write it by chance. */
+    /** The messages that were also stored as one text, with the values in it. None is so plain that a kit would write it by chance. */
     private static final List<MessageCode> IN_ONE_TEXT = List.of(
             MessageCode.NODE_SUSPECTED,
             MessageCode.CUT_OFF,
@@ -30,7 +30,10 @@ public final class LegacyTexts {
 
     private LegacyTexts() {}
 
-    /** A code that is added later gets its first wording here, too: the admin socket and local files have no format level. */
+    /**
+     * The frozen template of a code. A code that is added later gets its first wording here, too: the admin socket and local files have no
+     * format level.
+     */
     private static String sentence(MessageCode code) {
         return switch (code) {
             case NODE_STOPPING -> "{} is stopping";
@@ -95,7 +98,7 @@ public final class LegacyTexts {
         return Message.dynamic(text);
     }
 
-    /** A value is one word, unless it ends the sentence. */
+    /** The values with which the sentence gives this text; empty if it cannot. A value is one word, unless it ends the sentence. */
     private static Optional<List<String>> values(String sentence, String text) {
         var place = sentence.indexOf(PLACE);
         if (place < 0) {

@@ -120,7 +120,7 @@ public record Message(
         return parts().anyMatch(part -> part.code != null);
     }
 
-    /** Itself, its values, and theirs. */
+    /** The message itself, its values, and their values in turn. */
     public Stream<Message> parts() {
         return Stream.concat(Stream.of(this), values.stream().flatMap(Message::parts));
     }

@@ -102,7 +102,7 @@ public final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap
         return next;
     }
 
-    /** Over all values. After a change it costs O(log n). */
+    /** Computes the total over all values. After a change it costs O(log n). */
     public long total(Total<V> total) {
         return total(root, total);
     }

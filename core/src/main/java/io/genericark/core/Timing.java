@@ -19,7 +19,7 @@ public record Timing(long heartbeatMillis, long leaseMillis, long fenceMillis, l
     /** The timing of two nodes and a store: within a lease, the owner has time for several attempts to take the store's vote. */
     public static final Timing STORE = new Timing(250, 3_000, 500, 10_000);
 
-    /** Promises by this timing cover both: it has the longer lease, release time and drift, and the shorter heartbeat interval. */
+    /** A timing whose promises cover both timings: it has the longer lease, release time and drift, and the shorter heartbeat interval. */
     public Timing covering(Timing other) {
         return new Timing(
                 Math.min(heartbeatMillis, other.heartbeatMillis),
@@ -28,7 +28,7 @@ public record Timing(long heartbeatMillis, long leaseMillis, long fenceMillis, l
                 Math.max(driftPpm, other.driftPpm));
     }
 
-    /** What keeps to this timing keeps to both: it has the shorter lease and release time, and the longer heartbeat interval. */
+    /** A timing that stays within both timings: it has the shorter lease and release time, and the longer heartbeat interval. */
     public Timing within(Timing other) {
         return new Timing(
                 Math.max(heartbeatMillis, other.heartbeatMillis),

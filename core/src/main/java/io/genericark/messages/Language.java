@@ -31,7 +31,7 @@ public enum Language {
     private static final Pattern PLACE = Pattern.compile("\\{[1-9]?\\}");
     private static final Pattern JAPANESE_LOCALE = Pattern.compile("ja(_JP)?\\.utf-?8", Pattern.CASE_INSENSITIVE);
 
-    /** Read on first use. */
+    /** Holds the translations, which are read on first use. */
     private static final class Catalogue {
         static final Map<String, String> JAPANESE = byEnglishTemplate();
 
@@ -54,12 +54,14 @@ public enum Language {
         }
     }
 
-    /** Built on first use: most messages come with their templates. */
+    /** Holds the parser, which is built on first use: most messages come with their templates. */
     private static final class Parser {
         static final MessageParser ENGLISH = new MessageParser(Catalogue.JAPANESE.keySet());
     }
 
-    /** As gettext chooses it. Output is UTF-8, so a Japanese locale with another encoding gets English. */
+    /**
+     * The language of this environment, chosen as gettext does. Output is UTF-8, so a Japanese locale with another encoding gets English.
+     */
     public static Language of(Map<String, String> environment) {
         var locale = Stream.of("ARK_LOCALE", "LC_ALL", "LC_MESSAGES", "LANG")
                 .map(name -> environment.getOrDefault(name, ""))
@@ -72,7 +74,7 @@ public enum Language {
         return isJapanese ? JAPANESE : ENGLISH;
     }
 
-    /** As in ISO 639-1. */
+    /** The code of the language in ISO 639-1. */
     public String code() {
         return this == JAPANESE ? "ja" : "en";
     }
@@ -98,7 +100,7 @@ public enum Language {
         return this == ENGLISH ? message.text() : japanese(LegacyTexts.worded(message));
     }
 
-    /** A text that ark has put together itself, and that begins with no words of a kit or a user. */
+    /** Translates a text that ark has put together itself, and that begins with no words of a kit or a user. */
     public String ownText(String text) {
         return this == ENGLISH ? text : japanese(Parser.ENGLISH.parseOwn(text));
     }
@@ -108,7 +110,7 @@ public enum Language {
         return Catalogue.JAPANESE.keySet();
     }
 
-    /** The longest template wins, because the parts of a sentence translate badly one by one. */
+    /** Translates a message. The longest template wins, because the parts of a sentence translate badly one by one. */
     private static String japanese(Message message) {
         if (message.isLiteral() || message.isEmpty()) {
             return message.template();

@@ -98,7 +98,7 @@ public final class MessageCatalogue {
         return (numberOf(message) + " " + message).strip();
     }
 
-    /** In the order of their numbers. */
+    /** All entries, in the order of their numbers. */
     public List<CatalogueEntry> entries() {
         return List.copyOf(entries.values());
     }

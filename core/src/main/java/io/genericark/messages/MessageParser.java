@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * the least text unexplained, and that rest becomes a literal. Thread-safe.
  */
 public final class MessageParser {
-    /** A kit might write a shorter template by chance, and mean something else. */
+    /** The fewest words by which a template is recognized. A kit might write a shorter one by chance, and mean something else. */
     private static final int DISTINCT_WORDS = 3;
 
-    /** Shorter ones that are found all the same, because the cluster stores them among its reasons. */
+    /** The templates with fewer words that are recognized all the same, because the cluster stores them among its reasons. */
     private static final Set<String> SHORT = Set.of(
             "'{}' is outside {}",
             "available kits: {}",
@@ -98,7 +98,7 @@ public final class MessageParser {
         return first.isLiteral() && first.template().contains(" ") ? Message.literal(text) : message;
     }
 
-    /** The same for a text that is known to be ark's own, so that even the shortest template may be the whole of it. */
+    /** Parses a text that is known to be ark's own, so that even the shortest template may be the whole of it. */
     public Message parseOwn(String text) {
         return read(text, glued(text));
     }
@@ -231,7 +231,10 @@ public final class MessageParser {
                 || (template.words() > 0 && !MessageCatalogue.numberOf(text).isEmpty());
     }
 
-    /** A comma also joins the words of a kit, so nothing next to it may be unknown, except in parentheses. */
+    /**
+     * Whether one of the clauses among the values is known. A comma also joins the words of a kit, so nothing next to it may be unknown,
+     * except in parentheses.
+     */
     private static boolean hasKnownClause(Template template, List<Reading> values) {
         if (template.text().equals(COMMA)
                 && values.stream()
@@ -244,12 +247,12 @@ public final class MessageParser {
                         template.takesClause(place) && values.get(place).isKnown());
     }
 
-    /** Names that no one would take for words. */
+    /** Whether the text is a list of names that no one would take for words. */
     private static boolean isList(String text) {
         return LIST.matcher(text).matches();
     }
 
-    /** It only ever continues another template. */
+    /** Whether the template only ever continues another one. */
     private static boolean isEnding(Template template) {
         return template.text().startsWith(" ") || template.text().startsWith("; ");
     }

@@ -84,7 +84,10 @@ final class TextNumbers {
                 .map(this::listedNumber);
     }
 
-    /** Earlier versions send some words of a sentence, such as a state, as values. So only a literal of one word is kept. */
+    /**
+     * The text of the message, with a question mark for each literal of several words. Earlier versions send some words of a sentence, such
+     * as a state, as values. So only a literal of one word is kept.
+     */
     private static String withoutForeignText(Message message) {
         return message.isLiteral() && !Message.unstructured(message.template()).isLiteral()
                 ? "?"

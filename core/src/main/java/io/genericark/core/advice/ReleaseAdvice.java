@@ -16,13 +16,13 @@ public final class ReleaseAdvice {
                 Remedies.clear(tag));
     }
 
-    /** A node could not release it, and does not own it any more. */
+    /** The advice for a resource that a node could not release, and does not own any more. */
     public static Advice left(ClusterNode node, Tag tag) {
         var stop = Remedies.stopByHand(node.id(), tag, "stop {} on {}", tag, node.id());
         return Advice.steps("{}, then: {}", stop, Remedies.confirmReleased(node, tag));
     }
 
-    /** The node has left it running while ark is stopped there. */
+    /** The advice for a service that its node has left running while ark is stopped there. */
     public static Advice unprotected(ClusterNode node) {
         var off = Remedies.work(Remedy.Task.POWER_OFF, node.id(), "if that machine is off");
         return Advice.choice(

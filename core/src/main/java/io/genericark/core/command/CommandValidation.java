@@ -99,7 +99,7 @@ public final class CommandValidation {
                 .toList());
     }
 
-    /** Programs get these texts as arguments and in their environment. */
+    /** Refuses a text with a null character, because programs get these texts as arguments and in their environment. */
     private static Optional<Message> unusable(Collection<String> texts) {
         return texts.stream().anyMatch(text -> text.indexOf('\0') >= 0)
                 ? Optional.of(Message.of(

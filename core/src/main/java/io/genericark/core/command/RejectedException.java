@@ -4,7 +4,10 @@ import com.google.errorprone.annotations.CompileTimeConstant;
 import io.genericark.core.Message;
 import org.jspecify.annotations.Nullable;
 
-/** Ends the application of a command whose preconditions do not hold. Never leaves this package. */
+/**
+ * Ends the application of a command whose preconditions do not hold. {@code ClusterMachine} catches it, leaves the state as it was, and
+ * returns the {@link Rejection}.
+ */
 public final class RejectedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

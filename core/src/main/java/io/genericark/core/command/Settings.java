@@ -5,8 +5,8 @@ import io.genericark.core.state.Feature;
 import java.util.Optional;
 
 /**
- * The commands that replace several values at once. An operator who changes one value sends the others as they were read, which would undo
- * what another operator has changed since. {@link Command.CompareAndSet} refuses that.
+ * Guards the commands that replace several values at once, such as a whole policy. An operator who changes one value sends the others as
+ * they were read, which would undo what another operator has changed since. {@link Command.CompareAndSet} refuses that.
  */
 public final class Settings {
 

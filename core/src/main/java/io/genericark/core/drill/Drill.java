@@ -15,7 +15,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A drill as its report has it. Its wall-clock times are for people only.
+ * One drill, a deliberate failure that tests a service's failover: its plan, its steps and its result, as the report shows them. Its
+ * wall-clock times are for people only.
  *
  * @param id the log index of the request
  * @param why the reason for any result but {@code PASSED}

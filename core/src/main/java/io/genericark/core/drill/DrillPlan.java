@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator has asked for.
+ * The drill that an operator has asked for: the service, the cases to try, how to measure, and when.
  *
  * @param to the target of a switchover; null for the best node, until the drill begins
  * @param from the node that measures; null for one that the cluster chooses, until the drill begins

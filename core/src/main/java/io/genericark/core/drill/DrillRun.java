@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The drill that runs, and its present step. No node leads it: each one does its part of what this record says.
+ * The drill that is running, and its present step. No node leads it: each one does its part of what this record says.
  *
  * @param homes the hierarchies that the drill has to give back, by their keys, with the node that each had before the present case
  * @param cases what is left to do; the first one is the present step

@@ -75,7 +75,7 @@ public record Drills(
         return new Drills(lastId, scheduledBut(run.drill()), run, finished, failures);
     }
 
-    /** No operator watches a scheduled drill, so it counts as a failure also if it was refused or aborted. */
+    /** Records the end of a drill. No operator watches a scheduled drill, so it counts as a failure also if it was refused or aborted. */
     public Drills ended(Drill drill) {
         var tag = drill.plan().tag();
         var open = switch (drill.result()) {

@@ -33,7 +33,7 @@ public final class ChangeProblems {
                 .toList();
     }
 
-    /** The old store stops voting before the new one starts. */
+    /** The warning that both nodes are needed: the old store stops voting before the new one starts. */
     private static Problem unfinished(ClusterState state, StoreChange change) {
         return Problem.warning(
                 Kind.STATE,

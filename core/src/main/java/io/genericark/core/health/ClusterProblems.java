@@ -90,7 +90,10 @@ public final class ClusterProblems {
         return List.copyOf(found);
     }
 
-    /** What the cluster would solve by itself lasts as long as the maintenance of its service. A start under way is not held. */
+    /**
+     * Adds the problem of a resource, with the advice to end a maintenance that holds it. What the cluster would solve by itself lasts as
+     * long as the maintenance of its service. A start under way is not held.
+     */
     private void ofResource(Problem problem) {
         var tag = new Tag(problem.subject());
         var placement = state.placementOf(tag);

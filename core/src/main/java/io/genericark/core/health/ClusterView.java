@@ -13,7 +13,7 @@ import io.genericark.core.state.Hierarchies;
 import java.util.Optional;
 
 /**
- * The state of the cluster at a moment.
+ * The replicated state together with the present time, for views that show ages and the time left until a retry.
  *
  * @param nowMillis a wall clock, for ages in texts; no decision depends on it
  */
@@ -63,7 +63,7 @@ public record ClusterView(ClusterState state, long nowMillis) {
         return Optional.ofNullable(state.policies().countdowns().get(key));
     }
 
-    /** About how long until it is made. */
+    /** About how long until the countdown is over. */
     public long millisLeft(Countdown countdown) {
         return Math.max(0, countdown.millis() - millisSince(countdown.sinceMillis()));
     }

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What keeps lost nodes from being shut down, and what waits for that. */
+/** Finds the problems of fencing: failed checks, lost nodes that are not confirmed off, and hierarchies that wait for that. */
 public final class FencingProblems {
     private FencingProblems() {}
 
@@ -89,7 +89,7 @@ public final class FencingProblems {
         return found;
     }
 
-    /** The hierarchy waits for a lost node to be off; empty when it does not. */
+    /** The problem of a hierarchy that waits for a lost node to be off; empty when it does not wait. */
     public static Optional<Problem> waiting(ClusterView view, Hierarchy hierarchy) {
         var fencing = view.state().fencing();
         var node = Fences.awaited(view.state(), hierarchy);

@@ -64,7 +64,7 @@ public final class HealthFilter {
         this.holdNanos = safeguards.contains(Safeguard.HEALTH_RETURNS_SLOWLY) ? holdNanos : 0;
     }
 
-    /** The checks that the node has now. */
+    /** Sets the checks that the node has now. */
     public void checks(Set<String> names) {
         results.keySet().retainAll(names);
         names.forEach(name -> results.putIfAbsent(name, Result.UNKNOWN));
@@ -80,12 +80,12 @@ public final class HealthFilter {
         results.put(check, Result.UNKNOWN);
     }
 
-    /** The checks by which other running nodes are sick now. */
+    /** Sets the checks by which other running nodes are sick now. */
     public void sickElsewhere(Set<String> checks) {
         sickElsewhere = new TreeSet<>(checks);
     }
 
-    /** What to report instead of the committed verdict; empty when that stands. */
+    /** Advances the filter to this time. Returns the verdict to report instead of the committed one; empty when that stands. */
     public Optional<HealthVerdict> change(NodeHealth committed, long nowNanos) {
         follow(committed, nowNanos);
         var known = committed.verdict();

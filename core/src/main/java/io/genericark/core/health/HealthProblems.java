@@ -28,7 +28,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Nodes that are not healthy, and planned moves. What needs no action has the severity INFO. */
+/**
+ * Finds the problems of nodes that are not healthy, and of moves that are scheduled, being prepared, refused, or held up on a sick or
+ * drained node. What needs no action has the severity INFO.
+ */
 public final class HealthProblems {
     private HealthProblems() {}
 
@@ -158,7 +161,10 @@ public final class HealthProblems {
                 Problem.warning(Kind.STATE, "drain " + name, name, what, next).withWhy(Message.joined(obstacles)));
     }
 
-    /** A refusal is a warning while the cluster repeats the move, and if nobody was watching it. */
+    /**
+     * The problem of a move that is being prepared, or was refused. A refusal is a warning while the cluster repeats the move, and if
+     * nobody was watching it.
+     */
     public static Optional<Problem> planned(ClusterState state, Hierarchy hierarchy) {
         var name = hierarchy.name();
         var placement = state.placementOf(name);

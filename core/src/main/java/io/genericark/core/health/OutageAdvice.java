@@ -24,7 +24,10 @@ import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;
 import java.util.Optional;
 
-/** What brings back a service that no node has. */
+/**
+ * Chooses the advice for a wanted service that no node has: the command that removes what keeps it down, such as a drain, a policy or a
+ * neighbour.
+ */
 public final class OutageAdvice {
     private OutageAdvice() {}
 

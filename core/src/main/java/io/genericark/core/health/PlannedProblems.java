@@ -4,8 +4,8 @@ import io.genericark.core.Tag;
 import io.genericark.core.state.ClusterState;
 
 /**
- * Tells the problems that an operator has asked for from all others. The status shows them, but they fail no check and page no one. A new
- * kind of problem is unplanned.
+ * Distinguishes the problems that an operator has caused on purpose, by a stop of the cluster, a drain or a maintenance, from all others.
+ * The status shows them, but they fail no check and page no one. A new kind of problem is unplanned.
  */
 public final class PlannedProblems {
     private PlannedProblems() {}

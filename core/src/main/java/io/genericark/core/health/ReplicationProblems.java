@@ -48,7 +48,7 @@ public final class ReplicationProblems {
         return found;
     }
 
-    /** Present while the primary is told to wait for more standbys than follow it, and has reported that it waits. */
+    /** The problem of writes that wait: the primary is told to wait for more standbys than follow it, and has reported that it does. */
     public static Optional<Problem> waitingWrites(ClusterState state, Tag tag) {
         var replication = state.replicationOf(tag);
         var owner = state.placementOf(tag).owner();

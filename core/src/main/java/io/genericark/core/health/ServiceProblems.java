@@ -238,7 +238,10 @@ public final class ServiceProblems {
                 : Stream.empty();
     }
 
-    /** Before {@link Feature#EXPLICIT_MODES}, {@code ark cluster stop} puts every node into standby. */
+    /**
+     * Whether an operator has stopped the cluster. Before {@link Feature#EXPLICIT_MODES}, {@code ark cluster stop} puts every node into
+     * standby.
+     */
     public static boolean isClusterStopped(ClusterState state) {
         return state.isStopped() || isAllStandby(state);
     }

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the definition of file systems leaves to luck: the order of their users, and the writes of a former owner. Pure. */
+/**
+ * Finds two risks in the definition of file systems: a resource that uses one without depending on it, and a shared disk that a former
+ * owner could still write to. Pure.
+ */
 public final class StorageProblems {
     /** The kits with which only one node at a time can open the disk, or each node has its own disk. */
     private static final Set<String> EXCLUSIVE_DISK_KITS = Set.of("drbd", "ebs-volume");
@@ -28,7 +31,10 @@ public final class StorageProblems {
 
     private StorageProblems() {}
 
-    /** Warnings for resources that should run. The others, and what is uncertain, are notes. */
+    /**
+     * The dependencies on file systems that resources lack: warnings for resources that should run, and notes for the others and for what
+     * is uncertain.
+     */
     public static Stream<Problem> missingDependencies(ClusterState state) {
         var implied = new ImpliedDependencies(state.resources().values(), state.dependencies());
         return state.resources().values().stream()

@@ -32,7 +32,7 @@ public record AppliedCommand(ClusterState before, Submission submission, Command
         return submission.command() instanceof Command.OperatorCommand ? submission.by() : "";
     }
 
-    /** What an operator has changed by it, or the members of the cluster. */
+    /** The events by which an operator has changed something; all events if the voters have changed. */
     List<ClusterEvent> changes() {
         var members = before.votersVersion() != after().votersVersion();
         return result.events().stream()

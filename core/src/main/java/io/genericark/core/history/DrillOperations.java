@@ -11,7 +11,10 @@ import io.genericark.core.drill.Drills;
 import java.util.ArrayList;
 import java.util.TreeSet;
 
-/** A drill is one operation, which is kept when it ends. The failovers and switchovers of its steps are operations of their own. */
+/**
+ * Derives the history's operation for a drill: one for the whole drill, when it ends. The failovers and switchovers of its steps are
+ * operations of their own, which are attributed to the drill.
+ */
 final class DrillOperations {
     private DrillOperations() {}
 

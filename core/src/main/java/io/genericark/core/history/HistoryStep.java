@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The operations while one command is derived. Lives inside one call of {@link HistoryMachine}. */
+/**
+ * The mutable draft of the open and ended operations while {@link HistoryMachine} derives what one command has changed. Lives inside one
+ * call of it.
+ */
 final class HistoryStep {
     final AppliedCommand applied;
     final OpenOperations before;
@@ -59,7 +62,7 @@ final class HistoryStep {
         change = changes.isEmpty() ? null : beginChange(changes);
     }
 
-    /** The operations of other hierarchies go on as they are. Returns the rest. */
+    /** Carries over the operations of hierarchies that the command cannot affect, and returns the rest. */
     private List<Operation> keepUnaffected() {
         var affected = new ArrayList<Operation>();
         for (var operation : before.operations()) {
@@ -123,14 +126,14 @@ final class HistoryStep {
         return new OperationId(applied.index(), ++begun);
     }
 
-    /** The id of the operator's command, which is no operation of its own then. */
+    /** Takes the id of the operator's command for the operation that it begins. The command is then no operation of its own. */
     OperationId takeIdOfRequest() {
         var request = change;
         change = null;
         return request == null ? nextId() : request.id();
     }
 
-    /** The operator's command is a step of an operation that goes on. */
+    /** Makes the operator's command a step of an open operation, instead of an operation of its own. */
     void dropRequest() {
         change = null;
         begun = begun == 1 ? 0 : begun; // the next operation gets its id

@@ -3,7 +3,7 @@ package io.genericark.core.history;
 import java.util.List;
 
 /**
- * The result of one command.
+ * What one command has changed in the history: the operations that are open after it, and those that it has ended.
  *
  * @param ended the operations that are over, and no command will change any more
  */

@@ -7,7 +7,10 @@ import io.genericark.core.state.Hierarchies;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A change of the kit that a resource is in service with, on its owner. Nobody has asked the cluster for it, but it may explain a failure. */
+/**
+ * Adds an operation to the history when the kit of a resource in service changes on its owner. Nobody has asked the cluster for that, but
+ * it may explain a failure.
+ */
 final class KitEdits {
     private KitEdits() {}
 

@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Continues after commands that a node has not seen, from the state that they led to. What goes on in that state and was not known begins
- * with it, so its id may differ from that on other nodes.
+ * Resumes the history on a node that has missed a part of the log, from the state that the missed commands led to. An operation that is
+ * under way in that state and was not known begins there, so its id may differ from that on other nodes. One that has ended meanwhile gets
+ * the result {@code UNKNOWN}.
  */
 final class MissedCommands {
     private final ClusterState state;

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Operations of nodes. One goes on exactly while a node is suspected or is stopping.
+ * Derives the history's operations of nodes. One is open exactly while a node is suspected or is stopping.
  *
  * <pre>
  * suspected by a node          NODE_SUSPECTED  until it is heard again, or

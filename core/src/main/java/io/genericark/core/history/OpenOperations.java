@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the next command may continue. An immutable value.
+ * The operations that have not ended, with all else that {@link HistoryMachine} carries from one command to the next. An immutable value.
  *
  * @param index the log index of the last command
  * @param atMillis when it was submitted
@@ -45,7 +45,7 @@ public record OpenOperations(
         return new OpenOperations(newIndex, millis, operations, failedChecks, repetitions);
     }
 
-    /** What is going on with a node. */
+    /** The steps of the open operation of a node; none if it has no such operation. */
     Steps stepsOf(NodeId node) {
         return operations.stream()
                 .filter(operation -> operation.isAbout(node))

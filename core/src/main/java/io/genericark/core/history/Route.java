@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an operation took place.
+ * The nodes of an operation: where a hierarchy came from, where it went, and where it was asked to go.
  *
  * @param from the node that had the hierarchy before; null when none had it
  * @param to the node that has it, or gets it next; null when none does

@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Operations of hierarchies. One goes on exactly while a hierarchy is not as the operator wants it, whatever happens meanwhile: a failed
- * restore, the loss of the next node, and retries are steps of it.
+ * Derives the history's operations of hierarchies. One is open exactly while a hierarchy is not as the operator wants it, whatever happens
+ * meanwhile: a failed restore, the loss of the next node, and retries are steps of it.
  *
  * <pre>
  * it begins with                                        kind
@@ -75,7 +75,10 @@ final class ServiceOperations {
         step.put(reached ? endedAtHome(operation) : operation, reached ? OperationResult.DONE : result(now));
     }
 
-    /** Only the first attempts of a move are an operation: one that is refused for days would fill the history. */
+    /**
+     * The move that is being prepared, before its first pause. Only the first attempts of a move are an operation: one that is refused for
+     * days would fill the history.
+     */
     private static Optional<PlannedMove> preparing(Placement placement) {
         return placement.preparing().filter(move -> move.retries() == 0);
     }
@@ -162,7 +165,10 @@ final class ServiceOperations {
                         : operation);
     }
 
-    /** A node is suspected one promise after its last heartbeat. Of a service on a sound node, that node tells. */
+    /**
+     * When the service last showed life. A node is suspected one promise after its last heartbeat; a sound node reports how long its
+     * service was silent.
+     */
     private static long lastSignOfLife(HistoryStep step, Hierarchy hierarchy, Placement before, Operation operation) {
         var command = step.applied.submission().command();
         var state = step.applied.before();
@@ -249,7 +255,7 @@ final class ServiceOperations {
         return all;
     }
 
-    /** What was known of the owner before it was lost. */
+    /** The events about the owner before it was lost; empty if it is not lost. */
     private static List<ClusterEvent> signs(HistoryStep step, Placement before) {
         var owner = before.owner();
         return owner == null || step.applied.after().isCurrent(owner, before.incarnation())
@@ -257,7 +263,7 @@ final class ServiceOperations {
                 : step.before.stepsOf(owner).kept();
     }
 
-    /** Nodes are of interest only when the hierarchy moves because of them. */
+    /** The subjects whose events are steps of the operation: the resources, and the nodes when the hierarchy moves. */
     private static Set<String> subjects(Hierarchy hierarchy, Placement before, Placement now) {
         var subjects = new TreeSet<String>();
         hierarchy.members().forEach(tag -> subjects.add(tag.value()));

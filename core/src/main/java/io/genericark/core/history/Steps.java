@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the cluster said during an operation, in the order of the log. Of very many steps the first and the last are kept, so that an
- * operation of days does not grow without bound.
+ * The events of an operation, in the order of the log. Of very many, the first and the last are kept, so that an operation of days does not
+ * grow without bound.
  *
  * @param leftOut how many are missing after the first {@link #FIRST}
  */
@@ -38,7 +38,7 @@ public record Steps(List<ClusterEvent> kept, int leftOut) {
         return new Steps(all, leftOut + tooMany);
     }
 
-    /** Earlier versions kept only the text of a step. */
+    /** Whether the event is among the steps. Texts are compared, because earlier versions kept only the text of a step. */
     private boolean has(ClusterEvent event) {
         return kept.stream()
                 .anyMatch(each -> each.index() == event.index()
@@ -56,7 +56,7 @@ public record Steps(List<ClusterEvent> kept, int leftOut) {
                 event.by());
     }
 
-    /** Codes are kept with their values. */
+    /** Shortens a long message. One with codes keeps them, and only its values are cut. */
     private static Message shortened(Message message) {
         var text = message.text();
         if (text.length() <= LONGEST_TEXT) {

@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * When a node starts its next kit-host, and when its kit-hosts are a problem. The pause doubles with each end, whatever its cause and however
- * long that kit-host lived, until there was none for ten minutes. An action that must not wait cuts the pause short.
+ * Decides when a node starts its next kit-host, and when it reports that its kit-hosts do not work. The pause doubles with each end,
+ * whatever its cause and however long that kit-host lived, until none has ended for ten minutes. An action that must not wait cuts the
+ * pause short.
  *
  * <p>No I/O and no clock; for one thread at a time.
  */
@@ -41,18 +42,18 @@ public final class KitHostRestarts {
         this.safeguards = safeguards;
     }
 
-    /** The node needs a kit-host. Repeatable. */
+    /** Records that the node needs a kit-host. Repeatable. */
     public void wanted(long now) {
         wantedNanos = Math.min(wantedNanos, now);
     }
 
-    /** The kit-host has listed its kits. Repeatable. */
+    /** Records that the kit-host has listed its kits. Repeatable. */
     public void ready(long now) {
         readyNanos = Math.min(readyNanos, now);
         failedStarts = 0;
     }
 
-    /** The kit-host has ended by itself, or did not answer. */
+    /** Records that the kit-host has ended by itself, or did not answer. */
     public void failed(String why, long now) {
         reason = why;
         if (readyNanos == NEVER) {
@@ -63,7 +64,7 @@ public final class KitHostRestarts {
         stopped(now);
     }
 
-    /** The node has ended the kit-host, to release everything. */
+    /** Records that the node has ended the kit-host, to release everything. */
     public void stopped(long now) {
         var isForgotten = now - endedNanos >= FORGOTTEN_NANOS || !safeguards.contains(Safeguard.KIT_HOST_BACKS_OFF);
         ends = isForgotten ? 1 : ends + 1;

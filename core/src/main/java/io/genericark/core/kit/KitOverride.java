@@ -1,6 +1,9 @@
 package io.genericark.core.kit;
 
-/** Which obstacle to ignore when an operator asks for a certain node. */
+/**
+ * Whether an operator's request for a certain node was forced. A forced one ignores that the node's kits are missing or differ, or that it
+ * is sick, and a forced switchover is not prepared.
+ */
 public enum KitOverride {
     NOTHING,
     /** Kits that are missing or differ there. */

@@ -3,10 +3,13 @@ package io.genericark.core.kit;
 import io.genericark.core.Message;
 import java.util.Optional;
 
-/** What may be installed on all nodes. Checked before a jar is copied, when the change is applied, and by each node that gets a file name. */
+/**
+ * Validates the id, name and size of a plugin that is to be installed on all nodes. Checked before a jar is copied, when the change is
+ * applied, and by each node that gets a file name.
+ */
 public final class PluginRules {
 
-    /** A jar travels over the connections of consensus, in small parts. */
+    /** The most bytes that a jar may have. It travels over the connections of consensus, in small parts. */
     public static final long LARGEST_JAR = 64L * 1024 * 1024;
 
     /** The limit on plugins. Every snapshot has the descriptions of all of them. */

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What may be pushed. Checked before a push is accepted, and again by each node before it writes: a path never leaves the
- * scripts directory, and the state stays small enough for the log and its snapshots.
+ * Validates the names, paths and sizes of a kit that is to be pushed. Checked before a push is accepted, and again by each node before it
+ * writes: a path never leaves the scripts directory, and the state stays small enough for the log and its snapshots.
  */
 public final class PushRules {
     /** The most bytes that the files of one kit may have; in Base64 that is below the largest command of the log. */

@@ -12,7 +12,10 @@ import java.util.function.Consumer;
 public final class BatchCommands {
     private BatchCommands() {}
 
-    /** What nodes say about one hierarchy. These change nothing before all their checks have passed, and nothing outside of it. */
+    /**
+     * Whether the command may be part of a batch: it is a node's report about one hierarchy. These change nothing before all their checks
+     * have passed, and nothing outside of that hierarchy.
+     */
     public static boolean includes(Command command) {
         return command instanceof Command.Report
                 || command instanceof Command.GiveUp

@@ -18,8 +18,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the hierarchies of a node that is cut off from its clients. The cluster still hears it, so it keeps its lease. When no other node is
- * better off, the fault is not this node's, and nothing moves. Pure.
+ * Computes the commands by which a node that cannot reach its clients' network gives up its hierarchies. The cluster still hears that node,
+ * so it keeps its lease, and nothing else would move them. If no other node is better off, the fault is not this node's, and nothing moves.
+ * Pure.
  */
 public final class CutOffNode {
     /** What such a node reports about itself. */

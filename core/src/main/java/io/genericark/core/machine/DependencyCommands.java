@@ -68,7 +68,10 @@ final class DependencyCommands {
         AutomaticSwitchback.reconfigured(tx, c.parent());
     }
 
-    /** An owner continues under a new epoch: it is greater than that of either half, and earlier reports of the owner no longer count. */
+    /**
+     * The placement of the joined hierarchy. An owner continues under a new epoch: it is greater than that of either half, and earlier
+     * reports of the owner no longer count.
+     */
     private static Placement join(ClusterTransaction tx, Placement upper, Placement lower, Command.Depend c) {
         var later = upper.epoch() > lower.epoch() ? upper : lower;
         if (upper.phase() == Phase.OUT && lower.phase() == Phase.OUT) {
@@ -90,7 +93,10 @@ final class DependencyCommands {
         return (upper.epoch() > lower.epoch() ? upper.joined(lower) : lower.joined(upper)).withNewEpoch(++tx.epoch);
     }
 
-    /** A hierarchy that waits for a lost owner runs nowhere else. Joined with a running one, that would no longer be true. */
+    /**
+     * Rejects the dependency while a release is awaited. A hierarchy that waits for a lost owner runs nowhere else. Joined with a running
+     * one, that would no longer be true.
+     */
     private static void requireReleased(Placement placement, Tag tag) {
         if (!placement.release().awaited().isEmpty()) {
             throw RejectedException.because(
@@ -112,7 +118,10 @@ final class DependencyCommands {
         }
     }
 
-    /** The half that is out of service gets its owner here, without being placed. */
+    /**
+     * Rejects the dependency if the owner's copy of the data is not current for the half that is out of service. That half gets its owner
+     * here, without the scheduler's checks.
+     */
     private static void requireCurrentData(ClusterTransaction tx, @Nullable NodeId owner, Command.Depend c) {
         if (owner == null || !tx.keeps(Safeguard.DEPEND_NEEDS_CURRENT_COPY)) {
             return;

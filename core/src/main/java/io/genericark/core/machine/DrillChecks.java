@@ -32,7 +32,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What a drill needs of the replicated state: the shell asks before it shows the plan, and the cluster before each fault. */
+/**
+ * Checks whether the replicated state allows a drill or its next step, and finds the hierarchies that a drill may interrupt. The shell asks
+ * before it shows the plan, and the cluster before each fault, so that no fault is injected that the cluster would not survive.
+ */
 public final class DrillChecks {
     private DrillChecks() {}
 
@@ -103,7 +106,10 @@ public final class DrillChecks {
                 : Optional.of(Message.of("no other node would take {} over by itself. Next: ark why {}", name, name));
     }
 
-    /** Every service of the lost node has to survive. With a store, either node may be the one that is lost. */
+    /**
+     * Why the cluster would not survive the loss of a node; empty if it would. Every service of the lost node has to survive. With a store,
+     * either node may be the one that is lost.
+     */
     private static Optional<Message> unbearableLoss(ClusterState state, DrillCase kind, NodeId home) {
         if (!state.hasSpareVoter()) {
             return Optional.of(Message.of("without {}, the other nodes would have no quorum", home));
@@ -203,7 +209,10 @@ public final class DrillChecks {
                 .map(node -> Message.of("{} is not ready", node.id()));
     }
 
-    /** Before {@link Feature#DRILLS_GIVE_BACK}, the return waits for every hierarchy that is not away. */
+    /**
+     * Why the return cannot begin in a cluster without {@link Feature#DRILLS_GIVE_BACK}, where it waits for every hierarchy that is not
+     * away.
+     */
     private static Optional<Message> noWayBack(ClusterState state, DrillRun run) {
         for (var home : run.homes().entrySet()) {
             var hierarchy = Hierarchies.of(state, home.getKey());

@@ -20,7 +20,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The commands about drills. Those of nodes name the step that they are about, and are ignored when it is over. */
+/**
+ * Applies the commands about drills: an operator starts or cancels one, and nodes report that it is due, ready, measured or stuck. A report
+ * names the step that it is about, and is rejected when that step is over.
+ */
 final class DrillCommands {
     private DrillCommands() {}
 
@@ -107,7 +110,7 @@ final class DrillCommands {
         stop(tx, c.id(), DrillResult.ABORTED, Message.of("its window has closed"));
     }
 
-    /** A step that has begun comes to its end, and the services return. */
+    /** Ends a drill early. A step that has begun comes to its end, and the services return. */
     private static void stop(ClusterTransaction tx, long id, DrillResult result, Message why) {
         var drill = tx.drills.open().filter(each -> each.id() == id).findFirst().orElseThrow(() -> over(id));
         var run = tx.drills.running();

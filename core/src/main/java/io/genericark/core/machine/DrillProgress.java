@@ -110,7 +110,10 @@ final class DrillProgress {
         }
     }
 
-    /** A neighbour can return only after the hierarchy that has pushed it away. No observer may be left to end the step. */
+    /**
+     * Continues the return, and ends the drill when all is back. A neighbour can return only after the hierarchy that has pushed it away.
+     * No observer may be left to end the step.
+     */
     private void followReturn() {
         giveBack((key, home) -> !hasFailedOn(key, home) && !DrillReturn.isPossible(tx.before, key, home));
         var isMeasured = run.verdict() != DrillResult.ABORTED
@@ -156,7 +159,7 @@ final class DrillProgress {
                 && run.homes().containsKey(Hierarchies.of(state, tag).key());
     }
 
-    /** A node that goes although no step has touched it. That matters to a fault, and to a move from or to that node. */
+    /** Names a node that has left although no step has touched it. That matters to a fault, and to a move from or to that node. */
     private Optional<Message> lostNode(ClusterState state) {
         return tx.before.nodes().values().stream()
                 .filter(before -> hasGone(state, before))
@@ -173,7 +176,10 @@ final class DrillProgress {
                 .map(id -> Message.of("{} has left the cluster, and the drill did not cause that", id));
     }
 
-    /** A resource that fails although no step has touched it. If that happens at its home, the drill does not bring it back there. */
+    /**
+     * Names a resource that has failed although no step has touched it. If that has happened at its home, the drill no longer brings it
+     * back there.
+     */
     private Optional<Message> absorbRealFailure(ClusterState state) {
         Optional<Message> found = Optional.empty();
         for (var home : run.homes().entrySet()) {
@@ -192,7 +198,10 @@ final class DrillProgress {
         return found;
     }
 
-    /** After a failed step, a hierarchy may still be on its way from node to node. */
+    /**
+     * Whether the drill may have caused a failure of this hierarchy. After a failed step, a hierarchy may still be on its way from node to
+     * node.
+     */
     private boolean isTouched(ClusterState state, Tag key) {
         var isDrilled = Hierarchies.of(state, tag).key().equals(key);
         return run.verdict() != DrillResult.PASSED
@@ -255,7 +264,7 @@ final class DrillProgress {
         return placement.move() != null && placement.epoch() == run.epoch();
     }
 
-    /** The move of a case does not outlast its step. */
+    /** Cancels the move of a case, which must not outlast its step. */
     private void callOffMove() {
         var state = tx.state();
         if (state.placementOf(tag)
@@ -266,7 +275,7 @@ final class DrillProgress {
         }
     }
 
-    /** A check that fails is what the step is about; a recover or a restore that fails is not. */
+    /** Whether this failure is the injected one. A check that fails is what the step is about; a recover or a restore that fails is not. */
     private boolean isInjected(Tag key, NodeId node, Message why) {
         return run.isIn(DrillCase::failsResource)
                 && node.equals(run.home())
@@ -274,7 +283,10 @@ final class DrillProgress {
                 && OwnerCommands.isFailedCheck(why);
     }
 
-    /** A hierarchy that no node has keeps the mark: the scheduler has had its turn, and only a mark makes nodes ask for a retry. */
+    /**
+     * Clears the failure that the drill has injected. A hierarchy that no node has keeps the mark: the scheduler has had its turn, and only
+     * a mark makes nodes ask for a retry.
+     */
     private void forgetInjectedFailure() {
         var state = tx.state();
         var placement = state.placementOf(tag);
@@ -324,7 +336,7 @@ final class DrillProgress {
         }
     }
 
-    /** Moves the chosen ones of those that can return now. */
+    /** Moves back the chosen hierarchies that can return now. */
     private void giveBack(BiPredicate<Tag, NodeId> isChosen) {
         DrillReturn.displaced(tx.state(), run).forEach((key, home) -> {
             var state = tx.state();
@@ -343,7 +355,7 @@ final class DrillProgress {
         return tx.state().placementOf(key).failedOn().containsKey(node);
     }
 
-    /** A refusal must not undo the command that happens to be applied. */
+    /** Requests a switchover, and notes a refusal in the report. A refusal must not undo the command that happens to be applied. */
     private void move(Tag name, NodeId to, Kind kind) {
         try {
             ServiceCommands.switchover(
@@ -400,7 +412,7 @@ final class DrillProgress {
                 : Optional.empty());
     }
 
-    /** A node has an objection, or the time of the stage is over. */
+    /** Fails or refuses the drill, because a node has an objection, or the time of the stage is over. */
     void stuck(Message why) {
         var result = run.isPreparing() ? DrillResult.REFUSED : DrillResult.FAILED;
         if (run.stage() == DrillRun.Stage.WAITING) {
@@ -411,7 +423,7 @@ final class DrillProgress {
         }
     }
 
-    /** Waits for nothing more, but still moves back what can return now. */
+    /** Ends the drill without waiting, but still moves back what can return now. */
     void endAtOnce(DrillResult result, Message why) {
         judge(result, why);
         forgetInjectedFailure();

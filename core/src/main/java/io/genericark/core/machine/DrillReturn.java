@@ -70,7 +70,7 @@ final class DrillReturn {
                 .or(() -> DrillChecks.unready(run, needed));
     }
 
-    /** The nodes that a fault may have hit, and the observer while it can measure. */
+    /** Whether the return waits for this node: a fault may have hit it, or it is the observer and can measure. */
     private static boolean isNeeded(ClusterState state, DrillRun run, ClusterNode node) {
         var id = node.id();
         return id.equals(run.home())
@@ -80,7 +80,7 @@ final class DrillReturn {
                         && run.verdict() != DrillResult.ABORTED);
     }
 
-    /** An obstacle that is meant to end. */
+    /** An obstacle to the return that is worth waiting for: a maintenance, or a copy that is not current yet. */
     private static Optional<Message> delay(ClusterState state, Hierarchy hierarchy, NodeId home) {
         var owner = state.placementOf(hierarchy.key()).owner();
         if (Stream.concat(Stream.of(home), Stream.ofNullable(owner))
@@ -130,7 +130,9 @@ final class DrillReturn {
                 && hierarchy.isExtendedTo(home, state.resources());
     }
 
-    /** A scheduled switchover that has failed stays in the state. */
+    /**
+     * Whether the command has chosen a node for the hierarchy. A scheduled switchover that has failed, and so stays in the state, has not.
+     */
     private static boolean places(ClusterState state, Command command, Hierarchy hierarchy) {
         var members = hierarchy.members();
         return switch (command) {

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reports of nodes about their kits, and the kit that each resource was last in service with. */
+/** Records the kits that each node reports, announces their changes, and remembers the kit that each resource was last in service with. */
 final class KitCommands {
     /** An event names this many changes; the rest are counted. */
     private static final int NAMED = 5;
@@ -84,8 +84,8 @@ final class KitCommands {
     }
 
     /**
-     * Other kits are compared with the owner's kit, while it has the resource in service and after it is lost. A resource
-     * that is out of service and not wanted has no such kit: its next restore sets a new one.
+     * Remembers the kit with which each resource is in service. Other kits are compared with the owner's kit, while it has the resource in
+     * service and after it is lost. A resource that is out of service and not wanted has no such kit: its next restore sets a new one.
      */
     static void rememberServed(ClusterTransaction tx) {
         var state = tx.state();

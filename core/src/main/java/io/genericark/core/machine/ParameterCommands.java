@@ -112,7 +112,10 @@ final class ParameterCommands {
         return String.join(" ", parameters);
     }
 
-    /** What runs now keeps the parameters of before. Its owner corrects that in its next report if it knows better. */
+    /**
+     * Changes the parameters, and records that what runs now keeps the earlier ones. Its owner corrects that in its next report if it knows
+     * better.
+     */
     private static void set(ClusterTransaction tx, Resource before, Resource after) {
         var tag = before.tag();
         var hierarchy = Hierarchies.of(tx.state(), tag);

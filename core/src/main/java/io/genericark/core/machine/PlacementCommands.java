@@ -13,7 +13,10 @@ import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.rules.scheduler.AutomaticSwitchback;
 import io.genericark.core.state.Hierarchies;
 
-/** Changes the {@code PlacementRules}. Nothing that is in service moves because of that. */
+/**
+ * Sets the site of a node and the failover policy of a resource, in the {@code PlacementRules}. Nothing that is in service moves because of
+ * that.
+ */
 final class PlacementCommands {
     private PlacementCommands() {}
 

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Records the version of a plugin that all nodes must have. This one step decides between all nodes and none. */
+/**
+ * Records the version of a plugin that all nodes must have, or that all must uninstall. It is one log entry, so the change applies to all
+ * nodes or to none.
+ */
 final class PluginCommands {
     private PluginCommands() {}
 

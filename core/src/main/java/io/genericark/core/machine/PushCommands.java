@@ -11,7 +11,10 @@ import io.genericark.core.rules.Preconditions;
 import io.genericark.core.state.Feature;
 import java.util.TreeMap;
 
-/** Distributes kits to nodes. Each node writes a push once; later changes on a node are that node's own. */
+/**
+ * Adds a kit's files to the replicated state for {@code ark kit push}, and withdraws them. Each node writes a push to its disk once; later
+ * changes on a node are that node's own.
+ */
 final class PushCommands {
     private PushCommands() {}
 

@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The reboot of a machine as the last step for a hierarchy that can run nowhere else. This only says when one is due; for the cluster, it is
- * a stop and a start like any other.
+ * Decides when the policy {@code reboot-after} calls for a reboot of the machine, as the last resort for a hierarchy that keeps failing and
+ * can run nowhere else. It only answers that question; for the cluster, the reboot is a stop and a start like any other.
  */
 public final class Reboots {
     private Reboots() {}
@@ -53,7 +53,10 @@ public final class Reboots {
         return due;
     }
 
-    /** What cannot be removed is never retried, so it does not wait for the number of retries. */
+    /**
+     * Why a reboot is due for the resource; empty if it is not. What cannot be removed is never retried, so it does not wait for the number
+     * of retries.
+     */
     private static Optional<Message> reason(ClusterState state, Tag tag, NodeId node) {
         var hierarchy = Hierarchies.of(state, tag);
         var placement = state.placementOf(hierarchy.key());

@@ -15,7 +15,10 @@ import io.genericark.core.state.UnreleasedResource;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Commands and queries about resources that a node could not release. */
+/**
+ * Applies an operator's confirmation that a resource which a node could not release no longer runs there, and lists the resources that wait
+ * for one.
+ */
 public final class ReleaseConfirmations {
     private ReleaseConfirmations() {}
 

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 final class ScheduledSwitchovers {
     private ScheduledSwitchovers() {}
 
-    /** Checks only the configuration: everything else may be different by then. */
+    /** Schedules a switchover. It checks only the configuration, because everything else may be different by then. */
     static void schedule(ClusterTransaction tx, Command.ScheduleSwitchover c) {
         Preconditions.knownResource(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
@@ -104,7 +104,9 @@ final class ScheduledSwitchovers {
         }
     }
 
-    /** What an operator would have seen before typing the command. */
+    /**
+     * Rejects a switchover that has come due if an operator would not type it now: it is late, in maintenance, or its target is in doubt.
+     */
     private static void requireSafe(ClusterTransaction tx, Command.SwitchoverDue c, ScheduledSwitchover due) {
         if (c.lateMillis() > ScheduledSwitchover.LATEST_MILLIS) {
             throw RejectedException.because(

@@ -27,7 +27,10 @@ import io.genericark.core.rules.scheduler.PlannedMoves;
 import io.genericark.core.rules.services.UnprotectedServices;
 import io.genericark.core.state.Hierarchies;
 
-/** Restore, remove, restart and switchover on request, and clearing failures. */
+/**
+ * Applies an operator's requests to start, stop, restart or move a service, and to clear its failures. They record what is wanted, or begin
+ * a release; the scheduler and the owner do the rest.
+ */
 final class ServiceCommands {
     private ServiceCommands() {}
 

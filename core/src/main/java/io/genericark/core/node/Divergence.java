@@ -9,7 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The peers that have committed other commands than this node, and what follows from that.
+ * The peers whose logs have committed other commands than this node's, as after a restore from an old copy, and the rule that keeps both
+ * sides from acting.
  *
  * <p>Such a peer neither gets a vote nor gives one, so the history that has a majority of the voters continues. Both histories can have a
  * majority only if a voter exists twice, such as a store and its copy. Then a node starts nothing while the other one acts; if both act

@@ -10,6 +10,10 @@ import java.util.TreeSet;
 /**
  * The right to act, as a node knows it by its own clock.
  *
+ * <p>A round that a majority has acknowledged extends the lease, counted from when the round was sent. A voter's promise counts from when
+ * it answers, which is later, so the lease ends first. Counted from the arrival of the answers, a delayed one could extend the lease beyond
+ * the promises.
+ *
  * @param lastRound the number of the last heartbeat round sent
  * @param open rounds that may still be acknowledged by a majority and would extend the lease, oldest first
  * @param untilNanos the end of the lease; {@link #NONE} before the first one

@@ -140,7 +140,9 @@ public record LocalResource(
         return with().state(next).running(null).streak(checks).build();
     }
 
-    /** A result that does not come from the kit-host has no observations, and the earlier ones stay. */
+    /**
+     * Records what the kit-host has observed. A result that does not come from the kit-host has no observations, and the earlier ones stay.
+     */
     public LocalResource observed(Tracking next) {
         return next.isKnown() ? withTracking(next) : this;
     }

@@ -1,6 +1,8 @@
 package io.genericark.core.node;
 
-/** Whether a node can write and apply the log, as that node reports it. */
+/**
+ * Whether a node can write and apply the replicated log, as that node reports it. Its peers replace a node that has been stalled for long.
+ */
 public enum LogHealth {
     WORKING,
     /** Nothing is stuck on the node, but it knows no leader. */

@@ -52,7 +52,7 @@ public sealed interface NodeEvent {
 
     public record ActionFinished(long actionId, ActionResult result) implements NodeEvent {}
 
-    /** Several at once, from a {@link Backlog}. */
+    /** Several actions have finished; a {@link Backlog} merges them into one event. */
     record ActionsFinished(List<ActionFinished> all) implements NodeEvent {
         public ActionsFinished {
             all = List.copyOf(all);

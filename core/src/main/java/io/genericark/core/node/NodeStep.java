@@ -27,7 +27,7 @@ public final class NodeStep {
     public final NodeView before;
     public final NodeId self;
     public final long now;
-    /** What this node waits for others by. */
+    /** The timing by which this node waits for others. */
     public final Timing timing;
     /** How long a round that a majority acknowledged lets this node act. */
     public final long leaseNanos;

@@ -8,7 +8,10 @@ import java.util.List;
 /** Puts the reports of one step into few log entries, since each entry costs every node a write to its disk. */
 public final class ReportBatches {
 
-    /** Of the commands as text. Even if JSON escapes every character, the entry stays below the limit of the log. */
+    /**
+     * The most characters that the commands of a batch have as text. Even if JSON escapes every character, the entry stays below the limit
+     * of the log.
+     */
     private static final int LONGEST = 32_000;
 
     private ReportBatches() {}

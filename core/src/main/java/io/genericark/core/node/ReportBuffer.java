@@ -50,7 +50,7 @@ public final class ReportBuffer {
         return new StepResult(view, effects, step.wakeAtNanos());
     }
 
-    /** The report of a replicated resource is never mere progress: its standbys act on it. */
+    /** Whether the command only reports progress. The report of a replicated resource is never mere progress: its standbys act on it. */
     private static boolean isProgress(NodeView view, Command command) {
         return command instanceof Command.Report report
                 && report.note().isEmpty()

@@ -8,6 +8,8 @@ import io.genericark.core.state.ClusterState;
  *
  * <p>The ordinary lease applies again when the node applies a second voter. Until it has confirmed that change, the voters cannot change
  * again, and one voter of two cannot declare it lost.
+ *
+ * <p>Without this exception, a pause of the only node would stop its services, and protect nothing.
  */
 public final class SoleVoter {
     private SoleVoter() {}

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param firstIncarnation names this process in the vote, which it keeps when it takes a new incarnation
  * @param seen the object as this node last saw it; null before the first answer
  * @param writtenNanos when the newest confirmed write was sent that names this node as the holder of the vote
- * @param leasedNanos the same for the newest of these writes that gave a lease
+ * @param leasedNanos when the newest of these writes was sent that gave a lease
  * @param resumedNanos when this node began to use the store, or resumed after a pause that its clock did not count; no write that was
  *     sent earlier gives a lease
  * @param acknowledged the heartbeat rounds that a majority acknowledged without the store
  * @param leavingNanos since when this node is ready to leave
  * @param writability whether the store accepts the writes of this node
  * @param reads how long the latest reads took
- * @param writes the same for writes, which may be slow while reads are quick
+ * @param writes how long the latest writes took, which may be slow while reads are quick
  */
 @RecordBuilder
 public record StoreState(

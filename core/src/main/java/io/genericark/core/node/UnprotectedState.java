@@ -1,7 +1,8 @@
 package io.genericark.core.node;
 
 /**
- * What a node knows about services that run here without a lease, or will when it has stopped.
+ * What a node knows about services that run here without a lease because ark was stopped in maintenance, or that it is about to leave
+ * running so.
  *
  * @param fromIndex the state from this log index on shows them; {@link #NONE} when all that runs here was started by this process
  * @param sinceNanos since when this node wants to take them over, or to stop without them; {@link Lease#NONE} when it does neither

@@ -8,7 +8,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Beside which other hierarchies a resource may run. The others are named by any of their resources, and are not affected.
+ * The constraints on which other hierarchies a resource may share a node with. The others are named by any of their resources, and are not
+ * affected.
  *
  * @param avoid it takes another node if there is one
  * @param neverWith it leaves the node when one of them comes
@@ -33,7 +34,7 @@ public record Colocation(SortedSet<Tag> avoid, SortedSet<Tag> neverWith, SortedS
         return all;
     }
 
-    /** What both have. */
+    /** The constraints that both have in common. */
     public Colocation common(Colocation other) {
         return new Colocation(
                 common(avoid, other.avoid), common(neverWith, other.neverWith), common(onlyWith, other.onlyWith));

@@ -6,7 +6,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
- * What a hierarchy does without being asked to.
+ * The policy of a resource for what the cluster does by itself: where its hierarchy fails over, when it switches back, and what follows a
+ * failed stop or repeated failures.
  *
  * @param failover where it moves; of several resources in a hierarchy, the strictest counts
  * @param switchbackDelayMillis how long a better node must have been back before an automatic switchback; 0 for not at all. As with

@@ -137,7 +137,7 @@ public record Placement(
         return with().epoch(newEpoch).move(newEpoch == epoch ? move : null).build();
     }
 
-    /** The node that gets it next; null for the best one. */
+    /** Names the node that gets the hierarchy next; null for the best one. */
     public Placement preferring(@Nullable NodeId target, Message why) {
         return with().next(target).cause(why).build();
     }
@@ -160,7 +160,7 @@ public record Placement(
         return with().cause(why).failedOn(new TreeMap<>()).retries(retries + 1).build();
     }
 
-    /** The owner runs the resource with these parameters, which are kept only where they differ from the configured ones. */
+    /** Records that the owner runs the resource with these parameters. They are kept only where they differ from the configured ones. */
     public Placement running(Tag tag, SortedMap<String, String> parameters, SortedMap<String, String> configured) {
         var differing = parameters.equals(configured)
                 ? SortedMaps.without(restoredWith, tag)

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The placement rules with what must be remembered to keep them.
+ * The {@link PlacementRules} that operators have defined, with what the scheduler must remember to follow them.
  *
  * @param homes the node that last had each resource whose hierarchy does not move freely
  * @param requested those that an operator has asked to start or move: they move freely until they are in service

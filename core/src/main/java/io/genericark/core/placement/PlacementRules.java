@@ -40,7 +40,7 @@ public record PlacementRules(
         return colocations.getOrDefault(tag, Colocation.ANY);
     }
 
-    /** The node is in this site; empty for none. */
+    /** Puts the node in this site; empty for none. */
     public PlacementRules with(NodeId node, String site) {
         return new PlacementRules(
                 site.isEmpty() ? SortedMaps.without(sites, node) : SortedMaps.with(sites, node, site),
@@ -71,7 +71,7 @@ public record PlacementRules(
         return new PlacementRules(new TreeMap<>(), new TreeMap<>(), colocations);
     }
 
-    /** The rules about what the cluster still has. */
+    /** Drops the rules about nodes and resources that the cluster no longer has. */
     public PlacementRules among(Set<NodeId> nodes, Set<Tag> resources) {
         var existing = new TreeMap<>(sites);
         existing.keySet().retainAll(nodes);

@@ -57,7 +57,7 @@ public record PlannedMove(
             return this == DRILL || this == RETURN;
         }
 
-        /** The owner is about to go down, or clients may not reach it. So it cannot refuse, and time is short. */
+        /** Whether the owner is about to go down, or clients may not reach it. It then cannot refuse, and time is short. */
         public boolean isUrgent() {
             return this == HANDOVER || this == STOP || this == RETURN;
         }
@@ -103,7 +103,7 @@ public record PlannedMove(
                 .build();
     }
 
-    /** Every node may be asked again. */
+    /** Ends the pause, so that every node may be asked again. */
     public PlannedMove afterPause() {
         return ended().skipped(new TreeMap<>()).retries(retries + 1).build();
     }

@@ -69,7 +69,7 @@ public record ReleaseProgress(
         return new ReleaseProgress(awaited, blocked, more, asked);
     }
 
-    /** The owner may start the resources again, so what an operator has confirmed no longer holds. */
+    /** Drops an operator's confirmations, which no longer hold once the owner may start the resources again. */
     public ReleaseProgress unconfirmed() {
         return new ReleaseProgress(awaited, blocked, new TreeSet<>(), asked);
     }

@@ -8,7 +8,7 @@ import io.genericark.core.kit.KitOverride;
  * A switchover that waits for its time, or that has not taken place.
  *
  * @param atMillis its time, which one node compares with its wall clock
- * @param time the same for people, in the zone in which it was given
+ * @param time that time as people read it, in the zone in which it was given
  * @param since the log index at which it was scheduled, by which nodes name it
  * @param failure why it has not taken place; empty while it waits
  */

@@ -1,5 +1,5 @@
 /**
- * Where a hierarchy runs and where it may run. Values only: {@code rules.PlacementScheduler} decides. Read first:
+ * Where a hierarchy runs and where it may run. Values only: {@code rules.scheduler.PlacementScheduler} decides. Read first:
  * {@link Placement}.
  */
 @org.jspecify.annotations.NullMarked

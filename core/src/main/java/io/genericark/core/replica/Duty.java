@@ -7,7 +7,10 @@ import io.genericark.core.replication.Acknowledgers;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
 
-/** What the state asks of a node's copy. When its duty changes, the node acts at once. */
+/**
+ * What the replicated state asks of a node's copy of a database: to lead, follow, report its position, stop, or wait. When its duty
+ * changes, the node acts at once.
+ */
 public sealed interface Duty {
     /** Nothing: the resource is being restored or removed here, or has no primary to follow yet. */
     record Wait() implements Duty {}

@@ -52,7 +52,7 @@ final class PrimaryWatch {
     }
 
     /**
-     * A check has ended.
+     * Records a check of the primary, and returns the report that the log needs, if any.
      *
      * @param asked the state with which it began
      * @param standbys the other nodes of the resource
@@ -70,7 +70,10 @@ final class PrimaryWatch {
         return Optional.of(new PendingReport(last, floor));
     }
 
-    /** A check has failed or was interrupted. The primary may still accept writes. */
+    /**
+     * Records that a check has failed or was interrupted, and returns the report that the log needs, if any. The primary may still accept
+     * writes.
+     */
     Optional<PendingReport> failed(Replication asked, long now) {
         candidate = null;
         beganNanos = now;

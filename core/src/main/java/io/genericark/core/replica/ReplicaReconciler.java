@@ -46,7 +46,7 @@ public final class ReplicaReconciler {
     /** An election waits this long for the kit of the node that an operator has asked for. */
     private static final long TARGET_PATIENCE_NANOS = 30 * SECOND;
 
-    /** Earlier failures are usually those of the moments in which a primary dies. */
+    /** The number of failures in a row after which one is shown. Earlier ones are usually those of the moments in which a primary dies. */
     private static final int FAILURES_TO_SHOW = 3;
 
     private static final long LEAD_NANOS = 2 * SECOND;
@@ -153,7 +153,10 @@ public final class ReplicaReconciler {
         problem = "";
     }
 
-    /** A copy that takes hours is not cancelled for a detail, or because the primary is being recovered. */
+    /**
+     * Whether the action for an earlier duty has to be cancelled. A copy that takes hours is not cancelled for a detail, or because the
+     * primary is being recovered.
+     */
     private boolean isObsolete(Duty begun) {
         return switch (duty) {
             case Duty.Wait _, Duty.Lead _ -> false;
@@ -209,7 +212,7 @@ public final class ReplicaReconciler {
         }
     }
 
-    /** In maintenance a copy is pointed at a new primary, and not repaired. */
+    /** Whether a maintenance keeps the copy from being touched. In maintenance a copy is pointed at a new primary, and not repaired. */
     private boolean isLeftAlone(ClusterState state, Resource resource) {
         var isInMaintenance = resource.monitoring() != Monitoring.ON
                 || Objects.requireNonNull(state.nodes().get(self)).mode() == NodeMode.MAINTENANCE;

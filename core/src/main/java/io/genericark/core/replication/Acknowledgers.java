@@ -6,7 +6,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A write is acknowledged when {@code count} of these nodes have it on their disks. With fewer nodes than that, no write is acknowledged.
+ * The standbys that a primary waits for: a write is acknowledged when {@code count} of these nodes have it on their disks. With fewer nodes
+ * than that, no write is acknowledged.
  */
 public record Acknowledgers(SortedSet<NodeId> nodes, int count) {
     /** The primary acknowledges writes alone. */

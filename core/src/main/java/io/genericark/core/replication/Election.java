@@ -9,7 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The choice of the next primary.
+ * The election of the next primary of a replicated resource, while it is under way: the position that each node has reported, and which
+ * nodes are refused.
  *
  * @param id the log index at which it began; answers name it
  * @param refusals why a node may not be promoted; empty while the answer of a running node is missing

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a primary sees.
+ * What the primary of a replicated resource reports: its own position, the standbys that it waits for, and how far each standby is.
  *
  * @param position its own, read after {@code acknowledgers} were in force
  * @param unit what offsets count, such as {@code bytes}

@@ -126,7 +126,10 @@ public record PromotionRule(
                 .map(last -> keeps.test(Safeguard.PROMOTION_REACHES_PRIMARY) ? last : floor());
     }
 
-    /** Any quorum is enough, so the least advanced one counts. */
+    /**
+     * The position that a quorum of witnesses proves to cover every acknowledged write. Any quorum is enough, so the least advanced one
+     * counts.
+     */
     private Optional<Position> byWitnesses() {
         var witnesses = replication.witnesses();
         var quorum = keeps.test(Safeguard.PROMOTION_NEEDS_QUORUM) ? witnesses.quorum() : 1;
@@ -174,7 +177,9 @@ public record PromotionRule(
                 });
     }
 
-    /** The last primary has reported where it ended, and the node has its history: the loss is known without an earlier check. */
+    /**
+     * Whether the last primary has reported where it ended, and the node has its history. The loss is then known without an earlier check.
+     */
     private boolean followsFinalPosition(NodeId node) {
         var standby = copyOn(node);
         return standby != null

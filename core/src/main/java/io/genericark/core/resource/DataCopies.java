@@ -61,7 +61,7 @@ public record DataCopies(long version, SortedMap<NodeId, DataCopy> copies, Sorte
                 : Message.of(MessageId.COPY_CANNOT_TAKE_OVER, node, obstacle);
     }
 
-    /** Nodes that are not named keep their state. */
+    /** Changes the copies of these nodes. The others keep their state. */
     public DataCopies with(SortedMap<NodeId, DataCopy> changed, long index, long atMillis) {
         var all = new TreeMap<>(copies);
         var since = new TreeMap<>(sinceMillis);

@@ -54,7 +54,7 @@ public final class ImpliedDependencies {
         }
     }
 
-    /** One for each file system that the resource should need and does not, in the order of their tags. */
+    /** The missing dependencies: one for each file system that the resource should need and does not, in the order of their tags. */
     public List<MissingDependency> missingOf(Resource resource) {
         if (mounts.isEmpty()) {
             return List.of();
@@ -69,7 +69,7 @@ public final class ImpliedDependencies {
         return List.copyOf(found.values());
     }
 
-    /** Any value may be a list, except those of a file system. */
+    /** The absolute paths in a value. Any value may be a list, except those of a file system. */
     private static Stream<String> paths(Resource resource, String value) {
         var elements = mounts(resource) ? Stream.of(value) : Stream.of(value.split(","));
         return elements.map(String::strip).filter(element -> element.startsWith("/"));

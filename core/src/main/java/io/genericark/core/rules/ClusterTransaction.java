@@ -43,7 +43,13 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The next cluster state while one command is applied to it. Lives inside one call of {@code ClusterMachine}. */
+/**
+ * The next cluster state while one command is applied to it. Lives inside one call of {@code ClusterMachine}.
+ *
+ * <p>The rules change this draft, and never the state that it began with ({@link #before}). A rejected command discards the draft, so a
+ * rule may reject after it has made changes, except within a batch or where another rule catches the rejection. Otherwise half of a refused
+ * command would stay in the state. A rule may also make a transaction of its own, to try a change without any effect.
+ */
 public final class ClusterTransaction {
     public final ClusterState before;
     public final long index;
@@ -210,7 +216,7 @@ public final class ClusterTransaction {
         dependencies = all;
     }
 
-    /** False when there is no such dependency. */
+    /** Removes the dependency; false when there is none. */
     public boolean maybeUndepend(Dependency dependency) {
         var all = new TreeSet<>(dependencies);
         var was = all.remove(dependency);
@@ -251,7 +257,7 @@ public final class ClusterTransaction {
                         new ResourceStatus(state, note, epoch, sinceMillis)));
     }
 
-    /** What the node left running stays as it was last reported. */
+    /** Forgets what the node has reported about resources, except about those that it has left running. */
     public void forgetStatuses(NodeId node) {
         var state = state();
         for (var tag : state.states().keySet()) {

@@ -9,6 +9,9 @@ import io.genericark.core.resource.Hierarchy;
 /**
  * Delays decisions. A {@link Countdown} goes on only while every command finds the same reason for it. Otherwise it is forgotten, and the
  * next one starts from the beginning.
+ *
+ * <p>The replicated machine has no clock, so a node measures the time and reports its end. That report names the log index at which the
+ * countdown began. Otherwise a late report could end a later countdown early, and approve a failover or begin a switchback before its time.
  */
 public final class Countdowns {
     /** How far a countdown is. */

@@ -10,7 +10,13 @@ import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.Hierarchies;
 import java.util.stream.Collectors;
 
-/** Checks what a command assumes, and rejects it otherwise. */
+/**
+ * Checks what a command assumes: that its node or resource exists, and that its sender is still the current incarnation, or the owner under
+ * the epoch that it names. Each method returns what it has found, or throws a {@link RejectedException}.
+ *
+ * <p>A command may reach the log twice, or long after it was proposed. Without these checks, a late report of a former owner could release
+ * a hierarchy that is running again, and another node would start it a second time.
+ */
 public final class Preconditions {
     private Preconditions() {}
 

@@ -24,6 +24,9 @@ import java.util.function.UnaryOperator;
 /**
  * Bounds what nodes report. A report is never refused for its size, because a failover may depend on it: its texts are shortened. A node that
  * compares its own text with the state's asks {@link StoredText#standsFor}, or it would report forever.
+ *
+ * <p>Every node holds the whole state in a small heap. Without this bound, kits that fail with long output could exhaust the memory of all
+ * nodes at once. The shortening is part of the replicated step, so every replica keeps the same text.
  */
 public final class ReportLimits {
     /** The bytes of an event, a reason or a note. */
@@ -90,7 +93,7 @@ public final class ReportLimits {
                 status.state(), shortened(status.remark(), most), status.epoch(), status.sinceMillis());
     }
 
-    /** The worst problem stands for all. */
+    /** Reduces a list of problems to a short form of the worst one. */
     private static List<Diagnostic> summary(List<Diagnostic> problems) {
         var worst = worstFirst(problems).getFirst();
         if (problems.size() == 1 && (isSummary(problems) || StateSize.of(worst) <= 2 * SHORT_TEXT)) {

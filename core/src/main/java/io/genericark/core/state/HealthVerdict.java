@@ -39,7 +39,7 @@ public record HealthVerdict(Grade grade, String check, String reason, long leave
         return new HealthVerdict(Grade.SICK, check, reason, 0);
     }
 
-    /** What follows a sickness. */
+    /** The verdict for a node that was sick a short time ago. */
     public HealthVerdict recovering() {
         return new HealthVerdict(Grade.RECOVERING, check, reason, 0);
     }

@@ -56,7 +56,7 @@ public enum Limit {
                 : Stream.empty();
     }
 
-    /** The amount and the limit. */
+    /** Describes the amount in use and the limit. */
     public Message describe(long used) {
         var amount = switch (this) {
             case RESOURCES -> Message.of("{} resources", used);

@@ -26,8 +26,8 @@ public record NodeChange(
     }
 
     /**
-     * A voter that does not run is removed first, because it counts against quorum. Otherwise the new node comes first, so that
-     * as many voters run as before.
+     * The next step of the change. A voter that does not run is removed first, because it counts against quorum. Otherwise the new node
+     * comes first, so that as many voters run as before.
      */
     public Step next(ClusterState state) {
         var leaving = removing == null ? null : state.nodes().get(removing);

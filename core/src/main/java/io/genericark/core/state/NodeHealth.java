@@ -32,7 +32,9 @@ public record NodeHealth(HealthVerdict verdict, long version, SortedMap<Tag, Sor
         return new NodeHealth(next, index, next.grade().isFit() ? new TreeMap<>() : tried);
     }
 
-    /** A restart may have ended the sickness, so nothing leaves the node before a check confirms it. */
+    /**
+     * The health after a restart of the node. A restart may have ended the sickness, so nothing leaves the node before a check confirms it.
+     */
     NodeHealth restarted() {
         return sick() ? new NodeHealth(verdict.recovering(), version, tried) : this;
     }

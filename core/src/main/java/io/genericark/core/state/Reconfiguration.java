@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators have changed about the cluster itself since it was formed.
+ * The changes that operators have made to the cluster itself since it was formed, and those still under way: nodes, addresses, timing, the
+ * store, and the stop.
  *
  * @param timing a change of timing that is not finished; null when there is none
  * @param nodes a change of nodes that is not finished; null when there is none

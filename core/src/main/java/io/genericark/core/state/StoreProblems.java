@@ -6,7 +6,7 @@ import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import java.util.Optional;
 
-/** How a node reports that it cannot read or write the store.  */
+/** Builds the diagnostics by which a node reports that it cannot read or write the store, and recognizes them among a node's problems. */
 public final class StoreProblems {
     private StoreProblems() {}
 

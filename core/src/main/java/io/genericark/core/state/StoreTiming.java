@@ -3,7 +3,7 @@ package io.genericark.core.state;
 import io.genericark.core.Timing;
 
 /**
- * The times of a store that votes.
+ * The timing of a store that votes: how often the holder renews the vote, and how long a renewal lasts.
  *
  * @param beatMillis how often the holder of its vote writes it again
  * @param leaseMillis how long the holder may act by it, counted from when a write was sent that was confirmed
@@ -11,7 +11,7 @@ import io.genericark.core.Timing;
 public record StoreTiming(long beatMillis, long leaseMillis) {
     private static final long NANOS = 1_000_000;
 
-    /** Four writes in a row may fail. */
+    /** The default timing, with which four writes in a row may fail. */
     public static final StoreTiming DEFAULT = new StoreTiming(2_000, 10_000);
 
     public long beatNanos() {

@@ -4,7 +4,7 @@ import io.genericark.core.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom the vote of the shared object belongs to, as written in the object itself.
+ * The vote of the store as it is written in the shared object itself: which process holds it, or that it rests.
  *
  * @param of the node that has it; null while it rests
  * @param number grows each time that a node takes the vote

@@ -208,7 +208,10 @@ public final class DrillAgent {
                 .or(() -> DrillProblems.degradation(view.cluster(), run.plan().warnings()));
     }
 
-    /** Warnings of nodes may follow from the last fault for a long time. */
+    /**
+     * Whether this node is ready for the next step. Warnings of nodes do not count, because they may follow from the last fault for a long
+     * time.
+     */
     private static boolean isReady(NodeView view, DrillRun run) {
         var state = view.cluster();
         var hasKits = view.kits() == null
@@ -227,7 +230,7 @@ public final class DrillAgent {
                 && (run.verdict() != DrillResult.PASSED || !DrillChecks.isServed(state, run));
     }
 
-    /** A problem may be what the return will end. */
+    /** The problem of the cluster that keeps the next step from beginning. None holds up the return, which may be what ends it. */
     private static Optional<Message> degradation(ClusterState state, DrillRun run) {
         return run.step() == DrillCase.RETURN
                 ? Optional.empty()
@@ -254,7 +257,7 @@ public final class DrillAgent {
         };
     }
 
-    /** One wall clock decides: that of the first node that has joined. */
+    /** Whether this node reports when scheduled drills are due. One wall clock decides: that of the first node that has joined. */
     private static boolean keepsSchedule(NodeView view) {
         return view.activity() == Activity.HOLDING
                 && view.cluster().nodes().values().stream()

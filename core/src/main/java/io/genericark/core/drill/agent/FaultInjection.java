@@ -40,7 +40,7 @@ final class FaultInjection {
         return fault != null;
     }
 
-    /** Returns what to propose, again and again. */
+    /** Injects or ends the fault of the present step. Returns the command to propose, at every call until the log has it. */
     Optional<Command> step(NodeView view, long now) {
         var run = view.cluster().drills().running();
         if (fault != null && (run == null || run.since() != fault.step())) {
@@ -72,7 +72,10 @@ final class FaultInjection {
                 : Optional.empty();
     }
 
-    /** A node that replays its log, or is far behind, sees steps that are over. One that misses a peer may be in a real failure. */
+    /**
+     * Whether this node may inject the fault now. A node that replays its log, or is far behind, sees steps that are over. One that misses
+     * a peer may be in a real failure.
+     */
     private static boolean mayInject(NodeView view, DrillRun run, long now) {
         var lately = 2 * view.timing().heartbeatNanos();
         var isNamed = view.incarnation() == run.incarnation()

@@ -23,7 +23,7 @@ public final class OutageMeter {
         newestAnswered = Math.max(newestAnswered, sentNanos);
     }
 
-    /** A request from the time of an outage may time out long after the service is back. */
+    /** Records a request that has failed. A request from the time of an outage may time out long after the service is back. */
     public void failed(long sentNanos, String why) {
         if (sentNanos > newestAnswered) {
             steadySince = OptionalLong.empty();

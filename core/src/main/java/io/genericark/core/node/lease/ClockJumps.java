@@ -20,6 +20,9 @@ import io.genericark.core.node.SoleVoter;
  * no answer in one heartbeat interval   they are released, as they are at once when a peer reports the loss
  * this process was stalled, too         they are released at once
  * </pre>
+ *
+ * <p>The node assumes the pause until a majority has answered. If it ignored the jump, it could go on writing after another node has taken
+ * over. If it released at once, every correction of the clock would cause an outage.
  */
 public final class ClockJumps {
     /** How often a frozen node asks, so that one lost datagram does not stop its services. */
@@ -55,12 +58,18 @@ public final class ClockJumps {
         }
     }
 
-    /** The guard has then seen the jump much earlier, and may be releasing the services already. */
+    /**
+     * Whether this process has missed a heartbeat. The guard has then seen the jump much earlier, and may be releasing the services
+     * already.
+     */
     private static boolean wasStalled(NodeStep step, Lease before) {
         return step.now - before.nextHeartbeatNanos() > step.timing.heartbeatNanos();
     }
 
-    /** The services never wait longer than they would have run if no clock had shown the pause. */
+    /**
+     * Freezes the services until a majority answers. The services never wait longer than they would have run if no clock had shown the
+     * pause.
+     */
     private static void freeze(NodeStep step, long leaseBeforeNanos, long jumpNanos) {
         var until = step.keeps(Safeguard.FROZEN_FOR_ONE_HEARTBEAT)
                 ? Math.min(leaseBeforeNanos, step.now + step.timing.heartbeatNanos())
@@ -86,7 +95,7 @@ public final class ClockJumps {
         return step.timing.heartbeatNanos() / (step.lease.isFrozen() ? ATTEMPTS : 1);
     }
 
-    /** The guard thaws the services when it gets the new lease. */
+    /** Ends the freeze once the lease runs again. The guard thaws the services when it gets that lease. */
     public static void thawWhenLeased(NodeStep step) {
         if (step.lease.isFrozen() && step.lease.runs(step.now)) {
             step.lease = step.lease.withFrozenUntilNanos(Lease.NONE);

@@ -6,8 +6,12 @@ import io.genericark.core.rules.fencing.FailedStops;
 import io.genericark.core.state.MembershipState;
 
 /**
- * What a node does about one that is to be shut down for a failed stop ({@link FailedStops}). As with {@link StalledNodes}, the others
- * stop acknowledging it, which is always safe, and only if they can decide without it. It stays out of the cluster until it is off.
+ * Decides whether this node withholds its acknowledgements from a node that is to be shut down for a failed stop ({@link FailedStops}), and
+ * whether this node is that one itself.
+ *
+ * <p>The evicted node is lost like a silent one, so fencing needs no safety argument of its own: withholding an acknowledgement is always
+ * safe. The others do so only if they are a majority without it; otherwise all nodes would lose their leases. The evicted node does not
+ * join again before it is off, because that would end its fencing.
  */
 public final class FailedStopEviction {
     private FailedStopEviction() {}
@@ -25,13 +29,16 @@ public final class FailedStopEviction {
                 .anyMatch(id -> !id.equals(step.self) && FailedStops.isFencingDue(step.cluster, id));
     }
 
-    /** True when this node is the one. It then lets the other node have the vote of the store, and does not join: that would end its fencing. */
+    /**
+     * True when this node is being evicted. It then lets the other node have the vote of the store, and does not join: that would end its
+     * fencing.
+     */
     public static boolean isEvicted(NodeStep step) {
         return FailedStops.isFencingDue(step.cluster, step.self)
                 && others(step, step.self) + (step.cluster.store() == null ? 0 : 1) >= step.cluster.majority();
     }
 
-    /** The members other than that node that run, as far as this node can tell. */
+    /** The number of members other than the evicted one that run, as far as this node can tell. */
     private static long others(NodeStep step, NodeId evicted) {
         return step.cluster.nodes().values().stream()
                 .filter(node -> !node.id().equals(evicted) && node.presence() == MembershipState.JOINED)

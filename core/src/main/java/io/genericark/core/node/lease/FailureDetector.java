@@ -18,6 +18,11 @@ import java.util.TreeSet;
 /**
  * Sends heartbeats, acknowledges those of peers, suspects silent peers, and clears them when they are heard again. Reports the death of a peer
  * whose last will has arrived.
+ *
+ * <p>An acknowledgement is a promise: this node does not suspect the peer until the lease that it may give, and the release after it, are
+ * over by any clock. Once it suspects a peer, it acknowledges that peer again only after it has applied its own clear. After a restart it
+ * assumes that it has just promised every peer. So no voter counts both for a running lease and for the loss of the same node. If one did,
+ * two majorities could overlap in it, and the next owner would start while the last one still acts.
  */
 public final class FailureDetector {
     private FailureDetector() {}
@@ -86,7 +91,10 @@ public final class FailureDetector {
         }
     }
 
-    /** An incarnation is over only when the log says so: the suspicion of one voter must not stop a node that a majority hears. */
+    /**
+     * Why a heartbeat is not acknowledged. An incarnation is over only when the log says so: the suspicion of one voter must not stop a
+     * node that a majority hears.
+     */
     private static NackReason reason(NodeStep step, NodeEvent.HeartbeatReceived e) {
         var known = step.cluster.nodes().get(e.from());
         var over = known != null && e.incarnation() <= known.incarnation() && !known.isCurrent(e.incarnation());
@@ -120,7 +128,7 @@ public final class FailureDetector {
         };
     }
 
-    /** A will of an incarnation that this node does not know yet is dropped: the promises cover that one. */
+    /** Records that a peer has died. A will of an incarnation that this node does not know yet is dropped: the promises cover that one. */
     public static void lastWill(NodeStep step, NodeEvent.LastWillReceived e) {
         step.peers.computeIfPresent(e.from(), (_, peer) -> peer.incarnation() == e.incarnation() ? peer.died() : peer);
     }

@@ -10,6 +10,8 @@ import io.genericark.core.node.NodeView;
  *
  * <p>When the heartbeat of a peer arrives in the second half of the interval, this node sends its own at once. So a heartbeat is never later
  * than it would be, and two are at least half an interval apart. A lease counts from the time of sending, whenever that is. Pure.
+ *
+ * <p>Only the moment of sending changes. A heartbeat that was delayed to match a peer could let the lease run out.
  */
 public final class HeartbeatAlignment {
     private HeartbeatAlignment() {}

@@ -14,6 +14,9 @@ import java.util.Optional;
  *
  * <p>The owner asks for the vote after some missed heartbeats, and must have it before its lease ends. That takes one write. But if the peer has
  * just written, the write is refused, and a read and another write follow. They may all have to wait for a request that is under way.
+ *
+ * <p>This only reports a problem, and changes no lease. Without it, a slow store would look healthy until the day on which the peer fails,
+ * and the owner stops its services, too.
  */
 public final class SlowStore {
     /** The lease is divided into this many parts. With a store that works, an orderly removal gets the last one. */

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * like a silent one. It still acknowledges them. They do so only if they can commit without it, and if that does not merely stop services.
  *
  * <p>A wrong report cannot give two owners: withholding an acknowledgement, and taking or not renewing the vote of the store, are always safe.
+ *
+ * <p>Without this rule, a node with a hung disk would keep its lease and its services for ever, although it can neither report their
+ * failure nor be told to release them.
  */
 public final class StalledNodes {
     private StalledNodes() {}
@@ -47,7 +50,10 @@ public final class StalledNodes {
         return health(step, step.self) == LogHealth.WORKING && votes >= step.cluster.majority();
     }
 
-    /** A node without services is replaced, too: it would never start what is placed on it. */
+    /**
+     * Whether another node could take one of this node's hierarchies. A node without any is replaced, too: it would never start what is
+     * placed on it.
+     */
     private static boolean isReplaceable(NodeStep step, NodeId node) {
         var owned = Hierarchies.all(step.cluster).stream()
                 .filter(hierarchy ->
@@ -75,7 +81,9 @@ public final class StalledNodes {
                 && others(step).anyMatch(StalledNodes::isStalled);
     }
 
-    /** True when this node is the stalled one. It cannot give the vote back through the log, so it lets the other node take it. */
+    /**
+     * True when this node is stalled and the other is not. It cannot give the vote back through the log, so it lets the other node take it.
+     */
     static boolean yieldsVote(NodeStep step) {
         return step.keeps(Safeguard.STALLED_NODE_YIELDS_VOTE)
                 && isStalled(health(step, step.self))

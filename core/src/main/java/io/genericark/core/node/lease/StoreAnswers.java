@@ -14,7 +14,13 @@ import io.genericark.core.node.NodeStep;
 import io.genericark.core.node.StoreState;
 import io.genericark.core.state.StoreVote;
 
-/** Applies the answers of the store, and pauses of this machine, to what the node knows about the vote. */
+/**
+ * Applies the answers of the store, and pauses of this machine, to what the node knows about the vote.
+ *
+ * <p>Answers may come late, twice or out of order. The node never goes back to an older version of the object. A write counts for the lease
+ * from when it was sent, and only if this process still has the vote and sent it after its last pause. Otherwise a delayed answer could
+ * extend a lease after the other node has taken the vote.
+ */
 public final class StoreAnswers {
     private static final Diagnostic OLDER_COPY = Diagnostic.error(
             Message.of("the store holds an older copy of its object"),
@@ -42,7 +48,10 @@ public final class StoreAnswers {
         return store != null && store.id().equals(id);
     }
 
-    /** A write for the log, after the vote was given back, gives no lease. So it does not delay the rest of the vote, either. */
+    /**
+     * Applies a confirmed write. A write for the log, after the vote was given back, gives no lease. So it does not delay the rest of the
+     * vote, either.
+     */
     public static void written(NodeStep step, NodeEvent.StoreWritten e) {
         if (!isOfThisStore(step, e.store())) {
             return;
@@ -109,7 +118,10 @@ public final class StoreAnswers {
         }
     }
 
-    /** Another process has the vote. Then the lease by it has run out, even if a pause has kept this node from noticing. */
+    /**
+     * Ends the lease by the store, because another process has the vote. That lease has run out, even if a pause has kept this node from
+     * noticing.
+     */
     private static void taken(NodeStep step) {
         if (step.store.leasedNanos() == Lease.NONE) {
             return;
@@ -125,7 +137,7 @@ public final class StoreAnswers {
         }
     }
 
-    /** The clock may not have counted a pause: only what is written from now on gives a lease. */
+    /** Drops the lease by the store after a pause that the clock may not have counted. Only what is written from now on gives a lease. */
     public static void paused(NodeStep step) {
         withoutLease(step);
         step.store = step.store.withResumedNanos(step.now);

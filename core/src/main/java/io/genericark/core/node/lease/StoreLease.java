@@ -20,6 +20,11 @@ import java.util.stream.Stream;
  *
  * <p>The vote belongs to one process, or it rests. It is taken from rest at once; from another process, even one of the same name, only
  * after a whole promise in which that one has not written it. It is given back in three steps: the log knows, the lease by it ends, the object says so.
+ *
+ * <p>Every write is conditional on the version that the node has seen, so only one of two competing nodes succeeds. The holder's lease
+ * counts from when it sent a write, and the other node's wait from when it first saw that write; the wait covers the lease and the release.
+ * So at most one process acts by the vote. A shorter wait, or a vote that rests while its lease runs, would let both nodes run a service
+ * when they cannot reach each other.
  */
 public final class StoreLease {
     /** A majority that has not acknowledged for so many heartbeats may be gone. */
@@ -73,7 +78,7 @@ public final class StoreLease {
                 : step.self.equals(vote.of());
     }
 
-    /** No other node would give back a vote that an earlier process of this node has left. */
+    /** Whether an earlier process of this node has left the vote behind. No other node would give it back. */
     private static boolean isLeftBehind(NodeStep step, StoreVote vote) {
         return step.self.equals(vote.of()) && !isOwn(step, vote);
     }
@@ -176,7 +181,7 @@ public final class StoreLease {
         return new StoreVote(step.self, number, fromRest, votersVersion(step, before), step.store.firstIncarnation());
     }
 
-    /** Repeated until an answer comes: the same write over the same version cannot do harm. */
+    /** Orders a write, and repeats it until an answer comes: the same write over the same version cannot do harm. */
     private static void write(NodeStep step, ClusterStore store, StoreState.Observation seen, StoreVote next) {
         var effect = new Effect.WriteStore(store.id(), next, seen.writes());
         if (step.maybeBeginAttempt(effect.toString())) {
@@ -243,8 +248,9 @@ public final class StoreLease {
     // ---- whether this node needs the vote -------------------------------------------------------------------------
 
     /**
-     * An owner needs it as soon as its lease may end. A node without services waits, so that the owner gets it, but not until its own lease
-     * has ended: it would have to release everything, and to start its kit-host again, before it can take over.
+     * Whether this node needs the vote. An owner does as soon as its lease may end. A node without services waits, so that the owner gets
+     * it, but not until its own lease has ended: it would have to release everything, and to start its kit-host again, before it can take
+     * over.
      */
     private static boolean needsVote(NodeStep step) {
         return isLeftAlone(step)
@@ -257,7 +263,7 @@ public final class StoreLease {
         return StalledNodes.needsVote(step) || FailedStopEviction.needsVote(step);
     }
 
-    /** An evicted node does not join, so the other node has no lease without the vote. */
+    /** Whether this node stops renewing the vote, so that the other can take it: it is stalled, or it is evicted and does not join. */
     private static boolean yieldsVote(NodeStep step) {
         return (hasMajority(step) && StalledNodes.yieldsVote(step)) || FailedStopEviction.isEvicted(step);
     }
@@ -318,7 +324,10 @@ public final class StoreLease {
                 && !step.ownsAnyHierarchy();
     }
 
-    /** A node that is lost and has not heard of it would take a resting vote, and act by what it knows. */
+    /**
+     * Whether another node has joined and none is lost, so that the vote may rest. A lost node that has not heard of its loss would take a
+     * resting vote, and act by what it knows.
+     */
     private static boolean isWithMember(NodeStep step) {
         var hasMember = others(step).anyMatch(n -> n.presence() == MembershipState.JOINED)
                 && others(step).noneMatch(n -> n.presence() == MembershipState.LOST);

@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 /**
  * What views say about the third vote of two nodes, as one node sees it.
  *
+ * <p>No lease depends on this. The vote counts only while the store works, and this node has the vote or could get it. Otherwise the status
+ * would show a spare vote that the next failure finds missing.
+ *
  * @param line the state of the store, or what its absence means; empty when there is nothing to say
  * @param votes 1 when this node can count on the vote of the store, otherwise 0
  * @param problem what the next failure would cause, if an operator can prevent it
@@ -37,7 +40,7 @@ public record StoreStatus(Message line, int votes, Optional<Diagnostic> problem)
         return only(StoreProblems.beingAdded(place));
     }
 
-    /** A vote that this node holds already still counts: a renewal has much more time than the taking. */
+    /** Adds the problem of a slow store. A vote that this node holds already still counts: a renewal has much more time than the taking. */
     private StoreStatus tooSlow(NodeView view, Diagnostic slow) {
         return new StoreStatus(
                 line, view.store().isHeldBy(view.self()) ? votes : 0, Optional.of(StoreProblems.withLease(slow)));
@@ -123,7 +126,7 @@ public record StoreStatus(Message line, int votes, Optional<Diagnostic> problem)
                 view.store().isWorking() ? alone(view) : failed(view, now).problem());
     }
 
-    /** While the other node is away, the next failure stops the services. */
+    /** The warning that the next failure stops the services, while the other node is away. */
     private static Optional<Diagnostic> alone(NodeView view) {
         return view.cluster().nodes().values().stream()
                 .filter(n -> !n.id().equals(view.self()) && !n.presence().mayAct())

@@ -114,8 +114,9 @@ final class EventHandler {
     }
 
     /**
-     * A machine whose clocks both stopped during a pause does not notice that it was lost. The peer repeats what the log
-     * says about exactly this incarnation, so the answer is true however late it arrives.
+     * Releases everything when a peer answers that this incarnation is lost. A machine whose clocks both stopped during a pause does not
+     * notice that it was lost. The peer repeats what the log says about exactly this incarnation, so the answer is true however late it
+     * arrives.
      */
     private static void notAcknowledged(NodeStep step, NodeEvent.NackReceived e) {
         if (e.toIncarnation() != step.incarnation || !step.cluster.nodes().containsKey(e.from())) {
@@ -130,7 +131,9 @@ final class EventHandler {
         }
     }
 
-    /** The answer to an earlier release proves nothing: the guard is still working on a later one. */
+    /**
+     * Applies the result of the latest release. The answer to an earlier release proves nothing: the guard is still working on a later one.
+     */
     private static void releaseFinished(NodeStep step, NodeEvent.ReleaseFinished e) {
         var earlier = e.number() != step.releaseNumber && step.keeps(Safeguard.RELEASE_IS_NUMBERED);
         if (step.activity != Activity.LETTING_GO || earlier) {
@@ -167,7 +170,7 @@ final class EventHandler {
         }
     }
 
-    /** Only the answer of the next guard shows that the lease is enforced again. */
+    /** Drops the lease, and releases everything. Only the answer of the next guard shows that the lease is enforced again. */
     private static void guardDied(NodeStep step, String reason) {
         withoutLease(step);
         step.releaseAll(Severity.WARNING, "the guard stopped this node's resources, or ended: " + reason);

@@ -20,7 +20,7 @@ import java.util.List;
  * node holds a lease. Its result is reported until the log shows it. A node whose heartbeats arrive is not off, whatever the kit says.
  */
 final class FencingDuty {
-    /** Before a node tries once more. */
+    /** The number of retry intervals that a node waits before it tries once more. */
     private static final int PAUSE_RETRIES = 10;
 
     /** How long a node that has regained its lease waits before it fences: the other nodes are probably about to return, too. */
@@ -101,7 +101,7 @@ final class FencingDuty {
         });
     }
 
-    /** A node that has tried in vain pauses before its next attempt. */
+    /** Proposes the next attempt. A node whose last attempt has failed pauses first. */
     private static void proposeAttempt(NodeStep step, NodeId node, Fence fence) {
         var number = fence.attempts() + 1;
         if (fence.problems().containsKey(step.self)) {
@@ -114,7 +114,10 @@ final class FencingDuty {
         step.ask(new Command.BeginFencing(step.self, step.incarnation, node, fence.incarnation(), number));
     }
 
-    /** A node that is alive ends its services with its lease, and one whose will has arrived has ended them. That counts unless a service waits. */
+    /**
+     * Whether to shut the lost node down. One that is still heard ends its services with its lease, and one whose will has arrived has
+     * ended them. That is enough unless a service waits for the power-off.
+     */
     private static boolean isDue(NodeStep step, NodeId lost) {
         var peer = step.peer(lost);
         var fencesItself = peer.dead() || peer.heardWithin(step.timing.leaseNanos(), step.now);

@@ -150,7 +150,10 @@ final class MovePreparations {
         });
     }
 
-    /** An owner that cannot even call the kit must be able to give its services away. */
+    /**
+     * Whether this outcome of {@code prepareMove} refuses the move. An owner that cannot even call the kit must be able to give its
+     * services away.
+     */
     private static boolean refuses(NodeStep step, Tag key, Tag tag, Outcome outcome) {
         var isUrgent = step.cluster
                 .placementOf(key)

@@ -29,11 +29,18 @@ import java.util.ArrayList;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Membership and lease of this node itself: it joins, holds a lease, loses it, and leaves. */
+/**
+ * Decides when this node joins, begins to act, releases everything, and leaves; {@link Activity} has the transitions. It also renews the
+ * lease from the heartbeat rounds that a majority has acknowledged.
+ *
+ * <p>The node acts only while its incarnation is current and its lease runs, and that is checked before each event. It joins only after its
+ * release has ended, and names what it could not release. The other nodes take a join as proof that nothing else of an earlier incarnation
+ * runs, so an early one could start a service twice.
+ */
 final class NodeLifecycle {
     private NodeLifecycle() {}
 
-    /** Runs before anything else, whatever the event: the right to act ends with the lease. */
+    /** Releases everything if the lease or the incarnation is over. It runs before anything else, whatever the event. */
     static void loseWhereDue(NodeStep step) {
         if (step.activity != Activity.HOLDING) {
             return;
@@ -75,7 +82,7 @@ final class NodeLifecycle {
         }
     }
 
-    /** The release steps of a resource that an operator has stopped by hand need not succeed any more. */
+    /** Discards the release steps of a resource that an operator has stopped by hand, which need not succeed any more. */
     private static void forgetConfirmed(NodeStep step) {
         var node = step.cluster.nodes().get(step.self);
         if (step.activity != Activity.LETTING_GO || node == null) {
@@ -89,7 +96,10 @@ final class NodeLifecycle {
         }
     }
 
-    /** A node that could not release something joins as well: its vote counts, and the others learn what may still run here. */
+    /**
+     * Joins, takes a new incarnation, or stops, whichever is due. A node that could not release something joins as well: its vote counts,
+     * and the others learn what may still run here.
+     */
     private static void membership(NodeStep step) {
         var node = step.cluster.nodes().get(step.self);
         if (step.activity == Activity.LETTING_GO && step.left.isEmpty() && step.keeps(Safeguard.JOIN_AFTER_RELEASE)) {
@@ -118,8 +128,8 @@ final class NodeLifecycle {
     }
 
     /**
-     * A node that joins while its heartbeats are unanswered gets no lease and is lost again. A hierarchy that moved to it
-     * from another node would then be out of service.
+     * Joins once a majority answers. A node that joins while its heartbeats are unanswered gets no lease and is lost again. A hierarchy
+     * that moved to it from another node would then be out of service.
      */
     private static void join(NodeStep step) {
         if (Fences.isBeingShutDown(step.cluster, step.self) || FailedStopEviction.isEvicted(step)) {

@@ -77,7 +77,7 @@ public final class NodeMachine {
         }
     }
 
-    /** What is still needed was repeated since. */
+    /** Forgets old requests. One that is still needed was repeated since. */
     private static void forgetOldQuestions(NodeStep nodeStep) {
         nodeStep.asked = nodeStep.asked.after(nodeStep.now - 20 * nodeStep.retryNanos() - 1);
     }

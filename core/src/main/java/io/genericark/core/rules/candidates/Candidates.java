@@ -28,6 +28,12 @@ import org.jspecify.annotations.Nullable;
  * Chooses the node for a hierarchy. Nodes that can take it are ordered: unsuspected before suspected, those that are to be shut down last, the same kits before
  * unknown and different ones and before a kit-host that does not work, healthy before recovering before sick, those without a hierarchy that it avoids first,
  * then by the priority of the first root, then by name.
+ *
+ * <p>A node cannot take a hierarchy for three kinds of reasons. An {@linkplain #inability inability} holds whatever an operator asks: the
+ * node has not joined, its copy of the data is behind, or a part may still run elsewhere. An {@linkplain #obstacleOnRequest obstacle on
+ * request} is also a maintenance or a missing kit, and an {@linkplain #obstacle obstacle} also the failover policy. The order is total and
+ * depends on the state alone; otherwise replicas would choose different owners. The status and the plans ask the same methods, so they
+ * cannot promise a failover that the scheduler would not make.
  */
 public final class Candidates {
     private Candidates() {}
@@ -208,7 +214,10 @@ public final class Candidates {
         return found;
     }
 
-    /** An announcement does not count: it may be weeks ahead, and priorities may keep a service in its region. */
+    /**
+     * The health by which a node is ranked. An announced shutdown does not count: it may be weeks ahead, and priorities may keep a service
+     * in its region.
+     */
     private static HealthVerdict.Grade fitness(ClusterState state, NodeId id) {
         var node = state.nodes().get(id);
         return node == null || node.health().grade().isFit()

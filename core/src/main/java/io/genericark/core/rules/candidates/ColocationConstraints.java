@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  *
  * A constraint binds only the hierarchy that has it: the other one is placed first, as if there were none. But where
  * constraints form a circle, the hierarchies would push each other away without end, so {@code never-with} binds both sides there.
+ *
+ * <p>A command is refused if it makes a hierarchy depend on the place of one that follows it. So the hierarchies can be settled in one
+ * pass, each after those that it names, and a placement comes to rest.
  */
 public final class ColocationConstraints {
 
@@ -73,7 +76,10 @@ public final class ColocationConstraints {
         }
     }
 
-    /** What binds the hierarchy: not what follows it anyway, which would never let it rest. */
+    /**
+     * The resources that constraints of this kind bind the hierarchy to. Those that follow it anyway are left out, because it would never
+     * come to rest.
+     */
     private static SortedSet<Tag> binding(
             ClusterState state, Hierarchy hierarchy, Function<Colocation, SortedSet<Tag>> kind) {
         var named = named(state, hierarchy, kind);
@@ -255,7 +261,7 @@ public final class ColocationConstraints {
         tx.info(c.tag(), MessageId.COLOCATION_POLICY_SET, c.tag());
     }
 
-    /** Joining two hierarchies also joins their constraints. */
+    /** Rejects a new dependency if the constraints of the joined hierarchy would contradict each other. */
     public static void requireOrderAfterJoin(ClusterState state, Hierarchy joined) {
         if (state.has(Feature.COLOCATION_CIRCLES)) {
             requireOrder(state, needed(state, joined)::contains);
@@ -287,7 +293,8 @@ public final class ColocationConstraints {
     }
 
     /**
-     * What follows a hierarchy cannot keep it away, nor lead it. The order in which constraints are set makes no difference.
+     * Rejects a constraint that names a hierarchy which follows the constrained one. The order in which constraints are set makes no
+     * difference.
      *
      * @param isChecked chooses hierarchies by their keys
      */

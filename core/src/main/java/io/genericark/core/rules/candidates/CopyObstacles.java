@@ -7,7 +7,13 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterState;
 import org.jspecify.annotations.Nullable;
 
-/** Why the copy of data on a node keeps it from taking a hierarchy. */
+/**
+ * Says why the copy of data on a node keeps that node from taking a hierarchy. For a database with a replication policy, the election or
+ * the primary's last report decides; for storage that replicates by itself, the logged state of each copy does.
+ *
+ * <p>No request of an operator overrides such an obstacle, except {@code ark data accept}. A service that started on an old copy would lose
+ * writes that its clients were told are safe.
+ */
 public final class CopyObstacles {
     private CopyObstacles() {}
 

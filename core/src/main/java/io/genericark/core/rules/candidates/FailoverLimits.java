@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  *                                                  for its node, or is retried there
  * an operator restores it or moves it away         moves freely, until it is in service again
  * </pre>
+ *
+ * <p>The limit counts from the <i>home</i> of the hierarchy: the node that has it, or had it last. The home is remembered while the
+ * hierarchy is wanted. Otherwise a hierarchy without an owner would look like a new one, and start on any node, for example in another
+ * site.
  */
 public final class FailoverLimits {
     private FailoverLimits() {}
@@ -122,7 +126,7 @@ public final class FailoverLimits {
                 .filter(node -> obstacle(state, hierarchy, node) != null);
     }
 
-    /** The command that moves it there. */
+    /** The command line that starts the hierarchy on this node. */
     private static Message next(Hierarchy hierarchy, NodeId to) {
         return Remedies.start(hierarchy.name(), to).text();
     }
@@ -133,7 +137,7 @@ public final class FailoverLimits {
         return owner != null && placement.phase() == Phase.PLACED && Hierarchies.isInService(state, hierarchy, owner);
     }
 
-    /** Says what the cluster would do without the policy. */
+    /** Adds the event that a hierarchy stays down because of its policy, and names the node that could take it. */
     public static void announceWait(ClusterTransaction tx, Hierarchy hierarchy, Message obstacles, NodeId to) {
         if (FailoverQuestions.isOpen(tx.state(), hierarchy)) {
             FailoverQuestions.ask(tx, hierarchy, obstacles, to);
@@ -156,14 +160,14 @@ public final class FailoverLimits {
         }
     }
 
-    /** An operator wants the hierarchy in service, or away from its node. */
+    /** Lifts the policy until the hierarchy is in service, because an operator wants it started, or away from its node. */
     public static void requested(ClusterTransaction tx, Hierarchy hierarchy) {
         if (of(tx.state(), hierarchy) != Failover.AUTOMATIC) {
             tx.policies = tx.policies.requesting(hierarchy.members());
         }
     }
 
-    /** Remembers which node has what, and forgets what is over. */
+    /** Updates the home of each hierarchy with a limiting policy, and drops the requests, rejections and countdowns that are over. */
     public static void settle(ClusterTransaction tx) {
         if (tx.policies.equals(PlacementPolicies.NONE)) {
             return;

@@ -29,6 +29,9 @@ import java.util.TreeMap;
  * no answer in time                               the default of its policy
  * its node can take it again                      it is restored there, and the question is over
  * </pre>
+ *
+ * <p>The question is not stored: it is open whenever the policy alone keeps the hierarchy from a node that could take it, and nobody has
+ * rejected that. So it cannot outlast its reason, and an answer that comes after the service is back moves nothing.
  */
 public final class FailoverQuestions {
     private FailoverQuestions() {}
@@ -40,7 +43,7 @@ public final class FailoverQuestions {
                 && FailoverLimits.onRequest(state, hierarchy).isPresent();
     }
 
-    /** The commands that answer. */
+    /** The advice that names the commands to approve and to reject the failover. */
     public static Advice next(Hierarchy hierarchy) {
         var name = hierarchy.name();
         return Advice.choice(
@@ -107,7 +110,7 @@ public final class FailoverQuestions {
         }
     }
 
-    /** Asks, as an event. */
+    /** Adds the event that asks whether the hierarchy may fail over. */
     static void ask(ClusterTransaction tx, Hierarchy hierarchy, Message obstacles, NodeId to) {
         var name = hierarchy.name();
         var policy = FailoverLimits.policy(tx.state(), hierarchy);

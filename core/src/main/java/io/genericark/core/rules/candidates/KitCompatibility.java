@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether a node has the kits of a hierarchy, as far as it has reported them.
  *
+ * <p>The scheduler ranks nodes by the {@link Fit}, and never fails over to one whose kit is missing or refused: the restore would fail
+ * there, and lengthen the outage. A node that has not reported since its restart counts as fitting, so that a takeover does not wait for
+ * that report.
+ *
  * @param kit the kit that fits least; empty when all fit, or the problem is the kit-host
  * @param problem what is wrong with it
  * @param push how to fix it when the kit is a script
@@ -55,7 +59,10 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
                 .orElse(FITS);
     }
 
-    /** In a new cluster the nodes report one after another, so a missing report counts only once the resource has run on a node with one. */
+    /**
+     * How well the node's kit-host fits. In a new cluster the nodes report one after another, so a missing report counts only once the
+     * resource has run on a node with one.
+     */
     private static KitCompatibility ofKitHost(ClusterState state, Tag tag, NodeId id) {
         var node = state.nodes().get(id);
         if (node == null || !state.has(Feature.KIT_HOST_READINESS)) {
@@ -134,7 +141,7 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
                                 kits.containsKey(name) && !kits.get(name).differsFrom(kit));
     }
 
-    /** Whether that is certain: nodes do not report what a kit is made of. */
+    /** Whether the kit is certain to be a script. Nodes do not report what a kit is made of. */
     private static boolean isScript(ClusterState state, Resource resource) {
         return SCRIPTS.stream().anyMatch(resource.kit()::endsWith)
                 || state.kits().pushed().containsKey(baseName(resource.kit()));

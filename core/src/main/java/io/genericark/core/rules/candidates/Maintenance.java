@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * the maintenance ends          placed like any other
  * an operator asks for it       placed like any other
  * </pre>
+ *
+ * <p>An operator who works on a service expects it to stay where it is. A failover would start it elsewhere in the middle of that work, on
+ * data or software that is half changed. So the maintenance gives up availability, and never the lease.
  */
 public final class Maintenance {
     private Maintenance() {}
@@ -159,7 +162,10 @@ public final class Maintenance {
         return resources.isEmpty() ? Remedies.endMaintenance(node.id()) : Remedies.endMaintenance(resources.getFirst());
     }
 
-    /** A resource has begun its maintenance. A failover that is under way goes no further: the hierarchy waits for the node that it had. */
+    /**
+     * Applies the start of a resource's maintenance. A failover that is under way goes no further: the hierarchy waits for the node that it
+     * had.
+     */
     public static void begun(ClusterTransaction tx, Tag tag) {
         var hierarchy = Hierarchies.of(tx.state(), tag);
         var placement = tx.placement(hierarchy);

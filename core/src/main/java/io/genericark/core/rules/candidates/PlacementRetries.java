@@ -19,6 +19,9 @@ import java.util.Optional;
  *
  * <p>The state machine has no clock. The state holds the number of retries, from which the length of the pause follows.
  * Each node times the pause by its own clock, and the node that is tried first reports its end.
+ *
+ * <p>The report names the epoch and the number of retries, so one pause ends only once. Without retries, a passing fault that has hit every
+ * node would keep the service down until an operator comes; without the pause, a lasting one would restart it without end.
  */
 public final class PlacementRetries {
     private PlacementRetries() {}

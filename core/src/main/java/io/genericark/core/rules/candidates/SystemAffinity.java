@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A resource stays with one operating system: its parameters, paths and data do not fit the other. An extension to both is refused. It can
  * still come about when a node reports its system later; then the resource keeps to the system on which it last ran.
+ *
+ * <p>Without this rule, a failover could give a service to a node on which it can never start. A node whose system is not known is not
+ * refused.
  */
 public final class SystemAffinity {
     private SystemAffinity() {}
@@ -31,7 +34,7 @@ public final class SystemAffinity {
         return home == system ? null : Message.of("its operating system is {}, not {}", system.text(), home.text());
     }
 
-    /** Logs of Linux nodes alone are applied as they always were. */
+    /** Whether any node has reported Windows. Without one this rule does nothing, so earlier logs are applied as they always were. */
     private static boolean hasWindows(ClusterState state) {
         for (var known : state.kits().onNodes().values()) {
             if (known.report().system() != OperatingSystem.LINUX) {

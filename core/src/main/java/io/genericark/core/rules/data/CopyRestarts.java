@@ -19,7 +19,12 @@ import io.genericark.core.state.NodeMode;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Restarts one replica at a time, and only while all others follow the primary. Commits do not wait for that replica meanwhile. */
+/**
+ * Restarts one replica at a time, and only while all others follow the primary. Commits do not wait for that replica meanwhile.
+ *
+ * <p>The step that logs the restart also tells the primary to wait for other replicas instead, where the policy allows that. Two restarts
+ * at once could leave the primary without any replica: its writes would then wait, or exist on one machine only.
+ */
 public final class CopyRestarts {
     private CopyRestarts() {}
 
@@ -93,7 +98,10 @@ public final class CopyRestarts {
         }
     }
 
-    /** The primary may have missed the restart. Only a check that begins from now on says that the replica follows. */
+    /**
+     * Overwrites the link of a restarted replica in the primary's report. The primary may have missed the restart. Only a check that begins
+     * from now on says that the replica follows.
+     */
     private static Replication relinked(
             ClusterTransaction tx, Replication replication, NodeId node, Standby.Link link) {
         var standbys = new TreeMap<>(replication.report().standbys());

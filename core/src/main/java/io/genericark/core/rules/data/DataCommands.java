@@ -30,6 +30,8 @@ import java.util.TreeSet;
  * </ol>
  *
  * Copies are forgotten only with their resource: a node that is removed and added again may bring its old disk.
+ *
+ * <p>Without this record, a failover could choose a copy that was cut off, and the service would silently continue on old data.
  */
 public final class DataCommands {
     private DataCommands() {}

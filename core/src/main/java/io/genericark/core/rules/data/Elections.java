@@ -43,6 +43,10 @@ import org.jspecify.annotations.Nullable;
  *       stay candidates, and the scheduler chooses among them as usual.
  *   <li>The placement makes that node the primary, and logs its promise before it accepts a write.
  * </ol>
+ *
+ * <p>No node is promoted before every running node has answered, or has reported that it needs more time. An answer names its election,
+ * because a position from an earlier one may lack what the copy has received since. Without these rules, a copy that lacks acknowledged
+ * writes could become the primary, and the others would discard those writes to follow it.
  */
 public final class Elections {
     private Elections() {}
@@ -277,7 +281,10 @@ public final class Elections {
         return refusals;
     }
 
-    /** Data from another cluster, as after a restore of this one, carries that cluster's terms. The new term must be higher. */
+    /**
+     * Raises the epoch above every term that a copy has reported. Data from another cluster, as after a restore of this one, carries that
+     * cluster's terms. The new term must be higher.
+     */
     private static void outrank(ClusterTransaction tx, Election election, NodeId primary) {
         var own = Objects.requireNonNull(election.answers().get(primary)).position();
         for (var answer : election.answers().values()) {
@@ -287,7 +294,7 @@ public final class Elections {
         }
     }
 
-    /** The scheduler is about to place the hierarchy on this node, under the transaction's epoch. That may rise here. */
+    /** Makes this node the primary, just before the scheduler places the hierarchy there. It may raise the transaction's epoch. */
     public static void promote(ClusterTransaction tx, Hierarchy hierarchy, NodeId node) {
         replicated(tx, hierarchy).forEach(tag -> outrank(tx, election(tx, tag), node));
         for (var tag : replicated(tx, hierarchy)) {
@@ -312,7 +319,10 @@ public final class Elections {
         }
     }
 
-    /** Until the new primary has reported, any other node counts as a witness: a kit may be unable to exclude one. */
+    /**
+     * The report that stands in for the new primary's first one. Until the new primary has reported, any other node counts as a witness: a
+     * kit may be unable to exclude one.
+     */
     private static PrimaryReport expected(PromotionRule rule, NodeId primary) {
         var own = Objects.requireNonNull(rule.election().answers().get(primary)).position();
         var others = new TreeSet<>(rule.nodes());

@@ -28,7 +28,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Keeps the promise of {@link Replication} true while a primary runs: its reports, which standbys it waits for, and copies that are replaced. */
+/**
+ * Decides which standbys a running primary waits for, and applies its reports and the requests to replace a copy. It keeps the promise of
+ * {@link Replication} true: the log always knows on which nodes every acknowledged write is.
+ *
+ * <p>A weaker promise is logged in the same step in which the primary is told of it, and a stronger one only once the primary has reported
+ * a floor that covers the earlier writes. A report counts only for the version that its check began with. Otherwise an election could trust
+ * a standby that the primary had stopped waiting for, and lose acknowledged writes.
+ */
 public final class ReplicationCommands {
     private ReplicationCommands() {}
 
@@ -81,7 +88,10 @@ public final class ReplicationCommands {
                         announceLink(tx, c.tag(), node, before.report().standby(node), now));
     }
 
-    /** Nothing checks a primary that was left running, so its last report no longer limits what an asynchronous standby lacks. */
+    /**
+     * Forgets the lag of the standbys. Nothing checks a primary that was left running, so its last report no longer limits what an
+     * asynchronous standby lacks.
+     */
     public static void unchecked(ClusterTransaction tx, Hierarchy hierarchy) {
         for (var tag : hierarchy.members()) {
             var replication = tx.replicationOf(tag);
@@ -167,7 +177,10 @@ public final class ReplicationCommands {
         }
     }
 
-    /** A primary that is stopping, or whose node is in doubt, keeps its promise: a weaker one could only prevent a failover. */
+    /**
+     * Whether the primary is in service on a current node. A primary that is stopping, or whose node is in doubt, keeps its promise: a
+     * weaker one could only prevent a failover.
+     */
     private static boolean isLeading(ClusterTransaction tx, Tag tag, NodeId primary) {
         var placement = tx.state().placementOf(tag);
         return placement.phase() == Phase.PLACED
@@ -175,7 +188,10 @@ public final class ReplicationCommands {
                 && tx.state().statusOf(tag, primary).state().inService();
     }
 
-    /** Prefers standbys that may take over: one that is ahead and may not would block a failover. */
+    /**
+     * The standbys that the primary should wait for. Those that may take over are preferred: one that is ahead and may not would block a
+     * failover.
+     */
     private static Acknowledgers acknowledgers(ClusterTransaction tx, Tag tag, Replication replication) {
         var nodes = Preconditions.knownResource(tx, tag).priorities().keySet();
         var following = tx.nodes.values().stream()

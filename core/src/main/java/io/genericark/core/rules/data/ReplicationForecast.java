@@ -22,7 +22,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes would report about their copies if these are as the last primary has reported them. For plans and the status, which ask no node. */
+/**
+ * Predicts the outcome of an election from the primary's last report, for plans and the status, which ask no node.
+ *
+ * <p>It feeds the predicted positions to the real {@link PromotionRule}, so the status cannot promise a failover that the rule would
+ * refuse. No placement depends on it: the last report may be seconds old, and a real election asks each copy.
+ */
 public final class ReplicationForecast {
     private ReplicationForecast() {}
 
@@ -85,7 +90,10 @@ public final class ReplicationForecast {
                 && replication.report().standby(node.id()).isKnown();
     }
 
-    /** Which of the synchronous standbys is a moment ahead is chance, so they count as level. */
+    /**
+     * The position that a standby would report after the loss of the primary. Which of the synchronous standbys is a moment ahead is
+     * chance, so they count as level.
+     */
     private static Position afterLoss(Replication replication, NodeId node) {
         var last = replication.report().position();
         var standby = replication.report().standby(node);

@@ -30,6 +30,10 @@ import java.util.stream.Stream;
  *   <li>The other voters stop acknowledging it ({@code FailedStopEviction}), so it is lost like a silent node.
  *   <li>{@link Fences} shuts it down, because the hierarchy waits for it.
  * </ol>
+ *
+ * <p>The node is shut down only if another node could then take the hierarchy, no maintenance is on, and the settings name the right
+ * machine. Otherwise the policy would stop healthy services, and gain nothing. The decision is derived from the state each time, so a stop
+ * that succeeds in time calls it off.
  */
 public final class FailedStops {
     private FailedStops() {}
@@ -57,12 +61,12 @@ public final class FailedStops {
         return cause(state, id).isPresent();
     }
 
-    /** True from the moment when it has only blocked hierarchies left, until it is off. */
+    /** Whether the node is to be shut down now: from when it has only blocked hierarchies left, until it is off. */
     public static boolean isFencingDue(ClusterState state, NodeId id) {
         return isPending(state, id) && remaining(state, id).isEmpty();
     }
 
-    /** What has to leave the node first. */
+    /** The hierarchies that have to leave the node before it is shut down. */
     public static List<Hierarchy> remaining(ClusterState state, NodeId id) {
         return Hierarchies.withPlacement(
                 state,
@@ -89,7 +93,7 @@ public final class FailedStops {
         return Message.of(MessageId.FENCING_AFTER_FAILED_STOP, node);
     }
 
-    /** Says when a node is to be shut down, whichever command has led to that. */
+    /** Adds an event when a node is newly to be shut down, whichever command has led to that. */
     public static void announce(ClusterTransaction tx) {
         if (tx.fencing == null) {
             return;

@@ -44,10 +44,14 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * An attempt begins only while there is a {@link FencingNeed}. * A node acts only under its lease. So an attempt has ended when the node that made it is lost, has left, or was started again.
+ *
+ * <p>At most one attempt runs for a lost node, and the node does not join while that attempt may still take effect. Otherwise a late
+ * power-off would hit the next incarnation, which may own services by then. Only a confirmed power-off, a new incarnation or an operator
+ * ends the wait; a failed attempt never does.
  */
 public final class Fences {
 
-    /** Why a kit's success confirms nothing. */
+    /** The reason that is reported when the kit's success confirms nothing. */
     public static final Message STILL_HEARD =
             Message.of("the kit reports that it is off, but its heartbeats still arrive");
 
@@ -175,7 +179,10 @@ public final class Fences {
                 settings.kit());
     }
 
-    /** A node that does not run cannot check again. What it has found stands until its own parameters change. */
+    /**
+     * Keeps the findings of a wrong target across new settings. A node that does not run cannot check again. What it has found stands until
+     * its own parameters change.
+     */
     private static void keepWrongTargets(ClusterTransaction tx, Fencing before, FencingSettings settings) {
         before.checks().forEach((id, check) -> {
             var node = tx.nodes.get(id);
@@ -198,7 +205,7 @@ public final class Fences {
         }
     }
 
-    /** What waits would otherwise be started, or wait for ever. */
+    /** Rejects the command while a hierarchy waits for this node to be off. It would otherwise be started, or wait for ever. */
     public static void requireNoneWaits(ClusterNode node) {
         var waiting = awaited(node);
         if (!waiting.isEmpty()) {
@@ -337,14 +344,14 @@ public final class Fences {
         return fence != null && fence.state() == Fence.State.NEEDED;
     }
 
-    /** What an attempt still does must not meet the next incarnation. */
+    /** Rejects the join of a node that is being shut down: the attempt could still hit its next incarnation. */
     public static void requireNoAttempt(ClusterTransaction tx, NodeId joining) {
         if (isBeingShutDown(tx.state(), joining)) {
             throw RejectedException.because("{} is being shut down, and joins after that", joining);
         }
     }
 
-    /** The kits of a node that has left may still be ending. */
+    /** Rejects the leave of a node that is shutting another one down: after it has left, its kit could still be running. */
     public static void requireIdle(ClusterTransaction tx, NodeId leaving, long incarnation) {
         if (tx.fencing != null
                 && tx.fencing.fences().values().stream()

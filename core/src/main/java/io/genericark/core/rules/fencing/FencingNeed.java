@@ -17,6 +17,9 @@ import io.genericark.core.state.Hierarchies;
 /**
  * Whether shutting a lost node down serves a service. The machine may be the only one that can run its services, and it stays off until
  * somebody starts it.
+ *
+ * <p>So an attempt begins only if another node starts one of its services, or has done so. Fencing every lost node would turn a short
+ * network fault into an outage that lasts until somebody comes.
  */
 public enum FencingNeed {
     /** No other node has started any of its services, or would. */
@@ -63,7 +66,7 @@ public enum FencingNeed {
                         || (!state.has(Feature.FENCE_ON_DEMAND) && FailoverQuestions.isOpen(state, hierarchy)));
     }
 
-    /** True when the node is lost by its last will. */
+    /** Whether the node is lost by its last will, so that its guard has released everything. */
     private static boolean isLostByLastWill(ClusterNode node) {
         return node.cause().is(MessageCode.LAST_WILL);
     }

@@ -27,7 +27,16 @@ import io.genericark.core.state.Suspicion;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Decides which nodes are members and which are lost. The transitions of a node are in {@link MembershipState}. */
+/**
+ * Decides which nodes are members and which are lost. The transitions of a node are in {@link MembershipState}.
+ *
+ * <p>A node is lost when a majority of the voters suspects its incarnation, when its last will has arrived, or when an operator confirms
+ * that it is off while no other node hears it. A voter suspects only after its promise has run out, and any majority that could renew the
+ * lease shares a voter with the one that suspects. So a lost node no longer acts, and its hierarchies can be placed in the same step.
+ *
+ * <p>An incarnation that is lost never comes back. Suspicions name the incarnations of both nodes and are numbered. Otherwise a delayed
+ * suspicion could count after its author has acknowledged the node again, and make a node lost that still holds a lease.
+ */
 public final class Membership {
     /** The version of the voters of a cluster in which no voter has changed. */
     static final long FORMED = 1;
@@ -151,7 +160,9 @@ public final class Membership {
         tx.node(node.with(author, new Suspicion(authorIncarnation, number, verdict)));
     }
 
-    /** No promise has to run out, and no declared release has to be waited for. Fencing applies as after every loss. */
+    /**
+     * Applies a last will: the node is lost at once, without a wait for promises or declared releases. Fencing applies as after every loss.
+     */
     public static void died(ClusterTransaction tx, Command.ReportDeath c) {
         var node = Preconditions.knownNode(tx, c.node());
         var isOfThisOne = node.incarnation() == c.incarnation() || !tx.keeps(Safeguard.WILL_NAMES_INCARNATION);
@@ -202,7 +213,7 @@ public final class Membership {
         lose(tx, tx.node(c.node()), Message.of("{} confirmed that it does not run", c.by()));
     }
 
-    /** Nothing is left to confirm about a node that is not there, and its next start makes the confirmation void. */
+    /** Rejects the confirmation of a loss unless that incarnation still counts as running. */
     private static void requireThere(ClusterNode node, long incarnation) {
         var id = node.id();
         switch (node.presence()) {
@@ -219,8 +230,9 @@ public final class Membership {
     }
 
     /**
-     * Without the vote of the store nobody may stay alone: the node that was declared lost could take the vote and act. It could also act
-     * by a store that was removed, until it has heard of that.
+     * Rejects the confirmation of a loss unless another node has the vote of the store. Without the vote of the store nobody may stay
+     * alone: the node that was declared lost could take the vote and act. It could also act by a store that was removed, until it has heard
+     * of that.
      */
     private static void requireVote(ClusterTransaction tx, ClusterNode node) {
         var store = tx.store;
@@ -240,9 +252,9 @@ public final class Membership {
     }
 
     /**
-     * Every other active node must suspect it. When a node has died, all others suspect it once their promises are over, so
-     * a correct confirmation only has to wait. A wrong one, which would make two nodes act, is refused because another node
-     * hears it.
+     * Rejects the confirmation of a loss unless every other active node suspects that node. When a node has died, all others suspect it
+     * once their promises are over, so a correct confirmation only has to wait. A wrong one, which would make two nodes act, is refused
+     * because another node hears it.
      */
     private static void requireUnheard(ClusterTransaction tx, ClusterNode node) {
         var missing = node.suspectedBy();
@@ -290,7 +302,10 @@ public final class Membership {
         tx.addEvent(Severity.ERROR, node.id(), Message.of(MessageCode.NODE_LOST, node.id(), why));
     }
 
-    /** Accepted from a node that is lost or has not joined, too: its problems may be what keeps it from joining. */
+    /**
+     * Records the problems of a node. The report is accepted from one that is lost or has not joined, too: its problems may be what keeps
+     * it from joining.
+     */
     public static void report(ClusterTransaction tx, Command.ReportNode c) {
         var node = Preconditions.knownNode(tx, c.node());
         if (node.incarnation() != c.incarnation()) {
@@ -313,7 +328,7 @@ public final class Membership {
         }
     }
 
-    /** A note is no event. */
+    /** The problems that get an event: all but the notes. */
     private static List<Diagnostic> withoutNotes(ClusterTransaction tx, List<Diagnostic> reported) {
         return reported.stream()
                 .filter(each -> each.severity() != Severity.INFO || !tx.has(Feature.NODE_NOTES))

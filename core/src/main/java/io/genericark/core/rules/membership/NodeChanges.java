@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One order serves consensus and leases: a node has the whole log before it counts as a voter, and it counts no more before it is taken
  * out of the group that keeps the log.
+ *
+ * <p>One change runs at a time, and it is refused unless the voters that run would be a majority afterwards; only the second node of a
+ * cluster is exempt. A node that may still run a service is not removed. Otherwise the change itself could cost the quorum, or let another
+ * node start that service.
  */
 public final class NodeChanges {
     private NodeChanges() {}
@@ -64,7 +68,7 @@ public final class NodeChanges {
                 add.replaces());
     }
 
-    /** A node that was to be removed stays. */
+    /** Calls off the removal of a node. */
     private static void keep(ClusterTransaction tx, NodeId node, @Nullable NodeChange pending) {
         if (pending == null || !node.equals(pending.removing())) {
             throw RejectedException.stale(

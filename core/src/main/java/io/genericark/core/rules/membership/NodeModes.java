@@ -25,11 +25,14 @@ import java.util.Objects;
 /**
  * What operators allow on each node, and the stop of the whole cluster. Standby, maintenance and the stop each last until their own
  * command ends them. While a node has both modes, the standby applies.
+ *
+ * <p>These commands only record what is allowed; the scheduler moves and stops the services. The modes end separately, so that the end of a
+ * maintenance, as after an upgrade, does not put services on a node that an operator has drained.
  */
 public final class NodeModes {
     private NodeModes() {}
 
-    /** {@code ONLINE} ends both modes. */
+    /** Sets the mode of a node. {@code ONLINE} ends both the drain and the maintenance. */
     public static void set(ClusterTransaction tx, Command.SetMode c) {
         var node = Preconditions.knownNode(tx, c.node());
         var isDrained = node.mode() == NodeMode.STANDBY;
@@ -46,7 +49,7 @@ public final class NodeModes {
         }
     }
 
-    /** A drained node still votes, so it takes its turn for a restart like any other. */
+    /** Begins a maintenance on a drained node. A drained node still votes, so it takes its turn for a restart like any other. */
     private static void addMaintenance(ClusterTransaction tx, ClusterNode node) {
         var id = node.id();
         if (!tx.has(Feature.MAINTENANCE_WHILE_DRAINED)) {
@@ -114,7 +117,7 @@ public final class NodeModes {
         };
     }
 
-    /** The resources stay wanted, so the state remembers what to start. */
+    /** Stops all services. The resources stay wanted, so the state remembers what to start. */
     public static void stopCluster(ClusterTransaction tx) {
         if (tx.reconfiguration.stopped()) {
             throw RejectedException.stale("the cluster is stopped already");
@@ -136,7 +139,10 @@ public final class NodeModes {
         }
     }
 
-    /** No operator has chosen that node, so it is passed over if it lacks a kit. */
+    /**
+     * Lets the hierarchy start on the node that had it before the cluster was stopped. No operator has chosen that node, so it is passed
+     * over if it lacks a kit.
+     */
     private static void returnToLastOwner(ClusterTransaction tx, Hierarchy hierarchy) {
         var home = tx.placement(hierarchy).next();
         if (home != null) {

@@ -31,15 +31,21 @@ import java.util.stream.Stream;
  *
  * <p>The definition stays whole: resources remain extended to the nodes that are gone, so that a node that is added under one of these names
  * is a standby again. The survivor may have missed the last decisions, so it trusts neither its epoch nor what it knows about copies of data.
+ *
+ * <p>With its own epoch, it could hand out one that a node that is gone has used already, and kits could not tell the two owners apart.
+ * With its own view of the copies, it could start a service on data that lacks acknowledged writes; so an operator has to choose the copy.
  */
 public final class Recovery {
-    /** Covers a clock that is far behind, as on a machine that has just been booted without a time server. */
+    /**
+     * The least amount by which the epoch rises. It covers a clock that is far behind, as on a machine that has just been booted without a
+     * time server.
+     */
     private static final long LEAST_EPOCH_STEP = 10_000;
 
     private Recovery() {}
 
     /**
-     * Not a command of the log: the result is the first snapshot of the new one.
+     * Builds the first snapshot of the new log from the state that the survivor holds.
      *
      * @param index greater than any in the survivor's log
      * @param replicated resources whose kit replicates data, also if no copy is known yet
@@ -98,7 +104,7 @@ public final class Recovery {
         VoterChanges.nextVersion(tx);
     }
 
-    /** Any copy may lack acknowledged writes. What is known to be worse stays as it is. */
+    /** Marks every copy as outdated, because any may lack acknowledged writes. What is known to be worse stays as it is. */
     private static void distrustCopies(ClusterTransaction tx, Resource resource, Message why) {
         var known = tx.before.dataOf(resource.tag());
         var changed = new TreeMap<NodeId, DataCopy>();
@@ -113,7 +119,10 @@ public final class Recovery {
         tx.data = tx.data.with(resource.tag(), known.with(changed, tx.index, tx.atMillis));
     }
 
-    /** A floor in the new epoch, which no copy has reached, and no word of a standby: only an operator can choose the next primary. */
+    /**
+     * Raises the floor to the new epoch, which no copy has reached, and forgets the standbys. So only an operator can choose the next
+     * primary.
+     */
     private static Replication unproven(Replication replication, long epoch) {
         var floor = replication.floor();
         var report = replication.report();

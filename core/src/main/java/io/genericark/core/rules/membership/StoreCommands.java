@@ -18,11 +18,14 @@ import java.util.Collection;
  *
  * <p>The vote itself is in the object, where one write decides. The log may learn late of it: therefore votes are numbered. The store
  * suspects whom the holder of its vote suspects, and confirms a change of voters when the holder has confirmed it.
+ *
+ * <p>A report about a vote with an older number is rejected. Otherwise the log could count the store for a node that has long given the
+ * vote back, and that node could declare the real holder lost.
  */
 public final class StoreCommands {
     private StoreCommands() {}
 
-    /** Right after a cluster is formed there is nothing to wait for: no node has a lease before it has joined. */
+    /** Makes the store a voter. Right after a cluster is formed there is nothing to wait for: no node has a lease before it has joined. */
     public static void add(ClusterTransaction tx, Command.AddStore add) {
         if (tx.store != null) {
             throw RejectedException.stale("the store {} is a voter already", tx.store.place());

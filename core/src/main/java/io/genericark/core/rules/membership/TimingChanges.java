@@ -25,6 +25,9 @@ import java.util.stream.Collectors;
  *
  * A lease is as long as the timing of the version that a majority has acknowledged. Until a majority has confirmed that its
  * promises under the last version have run out, promises cover both timings, and guards stay within both (docs/internals/adr/0012).
+ *
+ * <p>Otherwise a voter that has a shorter timing already could suspect a node whose lease still runs by the longer one, and two nodes would
+ * act.
  */
 public final class TimingChanges {
     private TimingChanges() {}
@@ -103,7 +106,7 @@ public final class TimingChanges {
                 .collect(Collectors.toSet());
     }
 
-    /** The change is over when a majority has confirmed the version in which it was made. */
+    /** Ends the change of timing once a majority has confirmed the version in which it was made. */
     static void finish(ClusterTransaction tx) {
         var pending = tx.reconfiguration.timing();
         if (pending != null && pending.stage() == TimingChange.Stage.UNCONFIRMED && VoterChanges.isConfirmed(tx)) {

@@ -19,6 +19,9 @@ import java.util.TreeMap;
  * <p>Any majority of one set shares a voter with any majority of the next set; for sets further apart this is not certain.
  * Therefore the next change is accepted only after a majority of the new set has confirmed the last one, and a voter
  * confirms only after every promise that it gave under an earlier set has run out (docs/internals/adr/0002).
+ *
+ * <p>Otherwise a node could hold a lease from a majority of an old set, while a majority of the new set, with no voter in common, declares
+ * it lost.
  */
 public final class VoterChanges {
     private VoterChanges() {}
@@ -71,7 +74,9 @@ public final class VoterChanges {
         TimingChanges.finish(tx);
     }
 
-    /** The node that stays could not get the vote of the store back from one that has been removed. */
+    /**
+     * Rejects a change of the nodes while a store votes: the node that stays could not get the vote back from one that has been removed.
+     */
     static void requireNoStore(ClusterTransaction tx) {
         if (tx.store != null) {
             throw RejectedException.because(
@@ -97,7 +102,7 @@ public final class VoterChanges {
         return confirmed >= tx.majority() || !tx.keeps(Safeguard.VOTERS_CONFIRMED);
     }
 
-    /** The next version. Acknowledgements of the last one count no more for a node that has applied this. */
+    /** Begins the next version of the voter set. Acknowledgements of the last one no longer count for a node that has applied this. */
     static void nextVersion(ClusterTransaction tx) {
         tx.votersVersion++;
         tx.votersConfirmed.clear();

@@ -9,7 +9,12 @@ import io.genericark.core.state.Hierarchies;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds the stops that are blocked under the policy {@code failed-stop=fence}. */
+/**
+ * Finds the hierarchies with the policy {@code failed-stop=fence} that should move to another node, and that their owner could not stop.
+ * {@code FailedStops} decides from that whether the owner is shut down.
+ *
+ * <p>Such a node is chosen last for any other hierarchy. Otherwise services would move onto a machine that is about to lose its power.
+ */
 public final class BlockedStops {
     private BlockedStops() {}
 
@@ -18,7 +23,10 @@ public final class BlockedStops {
         return state.fencing() != null && on(state, id).findAny().isPresent();
     }
 
-    /** A restart or a stop is no reason: the service is not to run on another node then. */
+    /**
+     * The resources with the policy whose hierarchy this owner cannot release. A restart or a stop does not count: the service is not to
+     * run on another node then.
+     */
     public static Stream<Tag> on(ClusterState state, NodeId owner) {
         return withPolicy(state).filter(tag -> {
             var placement = state.placementOf(tag);

@@ -10,7 +10,14 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What follows when a lost node is confirmed off. */
+/**
+ * Applies the fact that a lost node is off: nothing waits for its releases or its leftovers any more. Also computes the state as it would
+ * be after fencing, and tells which nodes must not be shut down because the settings name another machine.
+ *
+ * <p>A node is fenced only if a service would then start elsewhere, and that start waits for the fencing. The assumed state breaks this
+ * circle, in which each would wait for the other for ever. It serves only to ask questions: a hierarchy that was placed by it could run
+ * next to its old owner.
+ */
 public final class FencedNodes {
     private FencedNodes() {}
 
@@ -43,7 +50,7 @@ public final class FencedNodes {
         return tx.state();
     }
 
-    /** Nothing of the lost node runs any more. */
+    /** Records that nothing of the lost node runs any more, which ends every wait for it. */
     public static void markOff(ClusterTransaction tx, NodeId id) {
         tx.node(tx.node(id).withLeftovers(new TreeMap<>()));
         PendingReleases.released(tx, id);

@@ -9,7 +9,13 @@ import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Preconditions;
 import io.genericark.core.state.Feature;
 
-/** Remembers where each resource was last in service, and what that node has observed. Only a maintenance that begins during a failover places by it. */
+/**
+ * Remembers where each resource was last in service, and what that node has observed. Only a maintenance that begins during a failover places by it.
+ *
+ * <p>The record outlasts the placement, and only the first end of an ownership is noted. So after a failed start elsewhere it still names
+ * the node that really had the resource. Without it, a maintenance would not know which node to wait for, and the next owner would not
+ * learn that the check of the resource is misleading.
+ */
 public final class LastOwners {
 
     private LastOwners() {}

@@ -27,6 +27,8 @@ import java.util.Map;
  * <p>The state machine has no clock: each node measures the wait by its own clock, starting when it has applied the loss.
  * By then the lost owner's lease and the release time are over. The new owner reports when the rest is over, and restores
  * only after that report is committed. So a hierarchy with an awaited release runs nowhere but on the lost owner.
+ *
+ * <p>Without the wait, the next owner could mount a disk or start a database while the lost owner's release steps are still stopping it.
  */
 public final class PendingReleases {
     private PendingReleases() {}
@@ -62,8 +64,8 @@ public final class PendingReleases {
     }
 
     /**
-     * Nothing of the node runs any more, except its {@link UnreleasedResources}. A hierarchy that was waiting for one of
-     * those is taken from its new owner.
+     * Ends the waits for the releases of a node on which nothing runs any more, except its {@link UnreleasedResources}. A hierarchy that
+     * was waiting for one of those is taken from its new owner.
      */
     public static void released(ClusterTransaction tx, NodeId node) {
         for (var hierarchy : Hierarchies.all(tx.state())) {
@@ -98,7 +100,7 @@ public final class PendingReleases {
         tx.info(awaited.tag(), MessageId.AWAITED_LONG_RELEASE, awaited.millis(), awaited.tag(), c.owner());
     }
 
-    /** What guards may use. */
+    /** The timing that guards keep to, which is the shorter one while a change is not confirmed. */
     private static Timing guardTiming(ClusterTransaction tx) {
         return tx.keeps(Safeguard.FENCE_WITHIN_BOTH_TIMINGS) ? tx.reconfiguration.allowed(tx.timing) : tx.timing;
     }

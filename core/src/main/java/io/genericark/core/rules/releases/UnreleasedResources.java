@@ -20,7 +20,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps track of what nodes could not release, and keeps other nodes from starting it. */
+/**
+ * Records, with each node, the resources that it could not release and may still run there. They come from a node that joins with an
+ * unfinished release, and from an owner that is gone while a stop is blocked.
+ *
+ * <p>No other node starts a hierarchy with such a resource. The record ends only when its node has released or removed the resource or is
+ * confirmed off, or when an operator confirms that it does not run. The end of a lease proves nothing here, because the release that
+ * follows it is what has failed: without the record, the service could run twice.
+ */
 public final class UnreleasedResources {
     private UnreleasedResources() {}
 
@@ -129,7 +136,7 @@ public final class UnreleasedResources {
         }
     }
 
-    /** An operator has confirmed that it does not run there. */
+    /** Records an operator's confirmation that the resource does not run on this node. */
     public static void confirm(ClusterTransaction tx, NodeId id, Tag tag) {
         var node = tx.node(id);
         var left = new TreeMap<>(node.leftovers());

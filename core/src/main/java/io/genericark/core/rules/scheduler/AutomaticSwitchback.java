@@ -36,6 +36,9 @@ import java.util.TreeSet;
  * </pre>
  *
  * The placement names the incarnations that were not chosen ({@code Placement.declined}), so no clock is needed.
+ *
+ * <p>A switchback stops a service that works, so it needs a target that is healthy and known to have the same kits. Without the declined
+ * nodes, it would undo an operator's switchover at once.
  */
 public final class AutomaticSwitchback {
     private AutomaticSwitchback() {}
@@ -45,7 +48,7 @@ public final class AutomaticSwitchback {
         return root != null && root.policy().switchback() == Switchback.AUTOMATIC;
     }
 
-    /** Where {@link #isEnabled}: the node to move back to; empty when the hierarchy stays. */
+    /** The node to which a hierarchy with automatic switchback should move back; empty when it stays. */
     static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, Set<NodeId> skipped) {
         var state = tx.state();
         var placement = tx.placement(hierarchy);
@@ -96,14 +99,17 @@ public final class AutomaticSwitchback {
         return false;
     }
 
-    /** A hierarchy that need not move does not move to a node whose kits differ or have not been compared yet. */
+    /**
+     * Whether the node has reported kits that fit. A hierarchy that need not move does not move to a node whose kits differ or have not
+     * been compared yet.
+     */
     private static boolean isKnownToFit(ClusterTransaction tx, Hierarchy hierarchy, NodeId node) {
         var known = tx.kits.reported(node, tx.node(node).incarnation()) != null
                 || hierarchy.members().stream().noneMatch(tx.kits.served()::containsKey);
         return known && KitCompatibility.of(tx.state(), hierarchy, node).fit() == KitCompatibility.Fit.FITS;
     }
 
-    /** An operator has chosen this node, and so none of the others. */
+    /** Records that an operator has chosen this node, so that the hierarchy does not switch back to any other. */
     public static void chosen(ClusterTransaction tx, Hierarchy hierarchy, NodeId node) {
         var others = new TreeMap<NodeId, Long>();
         tx.nodes.values().stream().filter(n -> !n.id().equals(node)).forEach(n -> others.put(n.id(), n.incarnation()));
@@ -142,7 +148,7 @@ public final class AutomaticSwitchback {
         }
     }
 
-    /** A node that has left, is lost, or is drained counts as returned afterwards. */
+    /** Stops declining the nodes that have left, are lost or are drained, so that they count as returned afterwards. */
     static void forgetReturned(ClusterTransaction tx) {
         tx.placements = tx.placements.mapped(placement -> {
             if (placement.declined().isEmpty()) {

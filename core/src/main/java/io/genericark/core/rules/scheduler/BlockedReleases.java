@@ -20,6 +20,9 @@ import java.util.function.Predicate;
 /**
  * The way back from a release that a failed stop has blocked: the owner keeps the hierarchy, and starts what it has stopped. That is always
  * safe, because no other node has had it. Only an operator's command does this, so a restart that could not stop everything is no success.
+ *
+ * <p>The owner continues under a new epoch. Otherwise a late report that it has released the hierarchy could complete a later move, while
+ * the service runs again.
  */
 public final class BlockedReleases {
     private BlockedReleases() {}
@@ -56,7 +59,10 @@ public final class BlockedReleases {
         return reason(state, hierarchy).equals(Optional.of(Reason.MOVE));
     }
 
-    /** False, and without effect, unless the release {@linkplain #canBeCalledOff can be called off} and something is wanted. */
+    /**
+     * Gives the hierarchy back to its owner. False, and without effect, unless the release {@linkplain #canBeCalledOff can be called off}
+     * and something is wanted.
+     */
     public static boolean maybeCallOff(ClusterTransaction tx, Hierarchy hierarchy) {
         if (!tx.keeps(Safeguard.BLOCKED_RELEASE_RETURNS)
                 || !hierarchy.isAnyWanted(tx.resources)

@@ -14,6 +14,8 @@ import java.util.Set;
 /**
  * Lets an {@link AutomaticSwitchback} wait until the better node has been back and healthy for the time in its policy. It is healthy while
  * it can take the hierarchy, no node suspects it, and neither its own checks nor preflights report an error there.
+ *
+ * <p>Any doubt starts the time again. Otherwise a node that comes and goes would pull the service back each time, and drop it again.
  */
 final class DelayedSwitchback {
     private DelayedSwitchback() {}

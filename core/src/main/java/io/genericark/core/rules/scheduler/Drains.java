@@ -23,7 +23,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What a drain promises for as long as it lasts, unless it is {@link Drain#FORCED}.
+ * Chooses where the hierarchies of a drained node move. Unless it is {@link Drain#FORCED}, a drain leaves no service without a node, for as
+ * long as it lasts. Otherwise routine work on one node would cause an outage whenever the other nodes happen to be unable to take over.
  *
  * <pre>
  * no other node can take the hierarchy              it stays, and is recovered where it is
@@ -57,7 +58,10 @@ public final class Drains {
         return !isTyped && !isUnderWay;
     }
 
-    /** Where the hierarchy can go now without stranding anything. While it is down, no node is asked, so none that has refused is chosen. */
+    /**
+     * The best node that the hierarchy can move to without leaving a neighbour without a node. While it is down, no node is asked, so none
+     * that has refused is chosen.
+     */
     static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, PlannedMove.Kind kind) {
         var state = tx.state();
         var placement = tx.placement(hierarchy);

@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * it has come back, because the handover failed                 goes to each incarnation of a node only once
  * an operator has put it on the sick node                       stays until another node has been restarted
  * </pre>
+ *
+ * <p>The health of a node is only a hint, and the service may be fine. Each incarnation of a target is tried once during a sickness.
+ * Otherwise a hierarchy that fails on the healthy node would move back and forth, with an outage each time.
  */
 public final class Handovers {
     private Handovers() {}
@@ -87,7 +90,10 @@ public final class Handovers {
         tx.placement(hierarchy, placement -> placement.withDeclined(declined));
     }
 
-    /** An operator sends the hierarchy to this node, and knows how the node is now. */
+    /**
+     * Records that an operator has sent the hierarchy to this node. If the node is sick, the operator knows that, and no handover undoes
+     * the move.
+     */
     public static void chosen(ClusterTransaction tx, Hierarchy hierarchy, NodeId id) {
         var node = tx.node(id);
         var others = new TreeMap<NodeId, Long>();
@@ -104,7 +110,7 @@ public final class Handovers {
         tx.node(node.withHealth(node.health().withTried(hierarchy.key(), others)));
     }
 
-    /** Every node may be tried again. */
+    /** Forgets the handovers that were tried for the hierarchy, so that every node may be tried again. */
     public static void forget(ClusterTransaction tx, Hierarchy hierarchy) {
         tx.nodes.replaceAll((_, node) -> node.withHealth(node.health().withTried(hierarchy.key(), new TreeMap<>())));
     }
@@ -187,7 +193,10 @@ public final class Handovers {
                 .orElse(null);
     }
 
-    /** Colocations may make other hierarchies move, too. Each must be able to follow, and none may be pushed off the target. */
+    /**
+     * Why the handover would harm another hierarchy, or null. Colocations may make other hierarchies move, too. Each must be able to
+     * follow, and none may be pushed off the target.
+     */
     private static @Nullable Message harmToOthers(ClusterState state, Hierarchy hierarchy, ClusterNode target) {
         var harmed = new ArrayList<Tag>();
         ColocationConstraints.consequences(state, hierarchy, target, (trial, other) -> {

@@ -62,6 +62,10 @@ import org.jspecify.annotations.Nullable;
  * A hierarchy in service is released for a drain, a stop, a handover or a switchback only after the step of {@link PlannedMoves}.
  * What is in {@link Maintenance} stays with its owner: OUT waits for that node, and PLACED is not moved. {@link FailoverLimits} may keep
  * a hierarchy from some of the candidates. A hierarchy with a replicated resource is placed after its {@link Elections}.
+ *
+ * <p>A hierarchy has at most one owner. It gets a new one only from OUT, which it reaches when its owner has reported the release, or when
+ * the log says that the owner's incarnation is over. Every placement takes a new epoch, by which kits and reports tell the owner from its
+ * predecessors. A shortcut from one owner to the next would run the service on two nodes.
  */
 public final class PlacementScheduler {
 
@@ -153,7 +157,10 @@ public final class PlacementScheduler {
         }
     }
 
-    /** Acts on the most urgent reason to move the hierarchy, so the order of the calls is their priority. Like each of them, it returns true if its reason holds, also while the move is being prepared or pauses after a refusal. */
+    /**
+     * Acts on the most urgent reason to move the hierarchy, so the order of the calls is their priority. Like each of them, it returns true
+     * if its reason holds, also while the move is being prepared or pauses after a refusal.
+     */
     private static boolean maybeMove(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {
         if (owner.presence() == MembershipState.LEAVING) {
             stopWith(tx, hierarchy, owner.id());
@@ -186,7 +193,10 @@ public final class PlacementScheduler {
         return true;
     }
 
-    /** Unless a better node was passed over, the release names no target: what is released together may have to be spread over several. */
+    /**
+     * Prepares the move, and releases the hierarchy once that is confirmed. Unless a better node was passed over, the release names no
+     * target: what is released together may have to be spread over several.
+     */
     private static void releaseWhenConfirmed(
             ClusterTransaction tx, Hierarchy hierarchy, Kind kind, NodeId to, Message why) {
         if (PlannedMoves.isConfirmed(tx, hierarchy, kind, to)) {

@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * What does not work, or must leave because of its colocation, moves without this step. A switchback waits until it works.
+ *
+ * <p>Without this step, the cluster would stop a working service only to find that the target cannot start it. A confirmation names its
+ * attempt and its incarnation, so a late one cannot confirm another move.
  */
 public final class PlannedMoves {
     private PlannedMoves() {}
@@ -82,7 +85,7 @@ public final class PlannedMoves {
         begin(tx, hierarchy, kind, to, cause);
     }
 
-    /** The release for a request, with everything that follows from the choice of its target. */
+    /** Begins the release for a requested move, and records everything that follows from the choice of its target. */
     public static void carryOut(ClusterTransaction tx, Hierarchy hierarchy, NodeId to, Message cause) {
         tx.placement(hierarchy, p -> p.cleared(to).releasing(to, cause, tx.atMillis));
         AutomaticSwitchback.chosen(tx, hierarchy, to);
@@ -234,7 +237,7 @@ public final class PlannedMoves {
         return skipped.keySet();
     }
 
-    /** A refusal also counts for the move that takes the place of the refused one at once. */
+    /** The earlier move whose refusals count for a move of this kind: one of the same kind, or one that this very command has refused. */
     private static Optional<PlannedMove> continued(ClusterTransaction tx, Hierarchy hierarchy, Kind kind) {
         return Optional.ofNullable(tx.placement(hierarchy).move())
                 .filter(move -> move.kind() == kind || (!move.isPreparing() && move.since() == tx.index));
@@ -277,7 +280,7 @@ public final class PlannedMoves {
         return move != null && move.kind() == Kind.STANDBY && !move.isPreparing() && wouldBeUnprepared(tx, hierarchy);
     }
 
-    /** The scheduler wants no move any more. */
+    /** Drops a move that the scheduler no longer wants. A requested one stays. */
     static void forget(ClusterTransaction tx, Hierarchy hierarchy) {
         var move = tx.placement(hierarchy).move();
         if (move != null && !move.kind().isRequest()) {
@@ -285,7 +288,10 @@ public final class PlannedMoves {
         }
     }
 
-    /** A node that an operator has put aside has not failed. */
+    /**
+     * Whether the node is neither drained nor in maintenance. A node that an operator has put aside does not count as having refused a
+     * move.
+     */
     private static boolean isOnline(ClusterTransaction tx, NodeId id) {
         var node = tx.nodes.get(id);
         return node != null && node.mode() == NodeMode.ONLINE;
@@ -332,7 +338,9 @@ public final class PlannedMoves {
         return targets;
     }
 
-    /** A reason that has not changed since the last attempt is not announced again. */
+    /**
+     * Records that the move to its present target is refused. A reason that has not changed since the last attempt is not announced again.
+     */
     private static void refuse(ClusterTransaction tx, Hierarchy hierarchy, PlannedMove move, Message why) {
         var target = tx.nodes.get(move.to());
         tx.placement(

@@ -19,6 +19,10 @@ import java.util.List;
  *
  * <p>The previous command has settled the rest, and the report changes nothing that they depend on. The exceptions are listed in
  * {@link #unsettled}: a new rule belongs there if it looks at other hierarchies, or may act on what the previous pass has decided.
+ *
+ * <p>A narrowed pass must give the same state as a full one, which the simulation checks. A hierarchy that is wrongly left out would wait
+ * for its move until another command happens to come. Without the narrowing, each of the many reports of a large takeover would visit every
+ * hierarchy.
  */
 public final class SchedulingScope {
 

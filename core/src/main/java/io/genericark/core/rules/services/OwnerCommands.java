@@ -21,7 +21,14 @@ import io.genericark.core.rules.scheduler.AutomaticSwitchback;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 
-/** Reports of an owner about its hierarchy. Each names incarnation and epoch, and is ignored when they are no longer current. */
+/**
+ * Applies what an owner reports about its hierarchy: the state of a resource, a blocked stop, giving up, the release, and that it is stable
+ * again.
+ *
+ * <p>Each report names an incarnation and an epoch, and is rejected when they are no longer current. The report of the release is what lets
+ * another node start at once, so a late one from an earlier placement would run the service twice. For the same reason, a late report of a
+ * state does not lift a block.
+ */
 public final class OwnerCommands {
 
     private OwnerCommands() {}

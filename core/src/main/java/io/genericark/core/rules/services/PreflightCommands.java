@@ -12,7 +12,12 @@ import io.genericark.core.rules.Preconditions;
 import io.genericark.core.state.Feature;
 import java.util.List;
 
-/** Reports of nodes about problems that a later restore there would have. */
+/**
+ * Records the problems that each node has found in advance for a restore there, and announces the new ones.
+ *
+ * <p>A finding ends with the incarnation that reported it, or when the resource is no longer extended to that node. Findings hold back
+ * handovers and delayed switchbacks, so an outdated one would keep a service off a node that has been repaired.
+ */
 public final class PreflightCommands {
 
     private PreflightCommands() {}
@@ -38,7 +43,7 @@ public final class PreflightCommands {
         }
     }
 
-    /** Events are replicated, so older nodes must arrive at the same words. */
+    /** The event for a new problem. Events are replicated, so its wording depends on the format level. */
     private static MessageId announcement(ClusterTransaction tx, Diagnostic problem) {
         if (problem.severity() != Severity.ERROR) {
             return MessageId.PREFLIGHT_WARNED;
@@ -46,7 +51,7 @@ public final class PreflightCommands {
         return tx.has(Feature.PREFLIGHT_WOULD_FAIL) ? MessageId.RESTORE_WOULD_FAIL : MessageId.PREFLIGHT_FAILED;
     }
 
-    /** The reports of a node end with its incarnation. */
+    /** Forgets the reports of a node, which end with its incarnation. */
     public static void forget(ClusterTransaction tx, NodeId node) {
         tx.preflights = tx.preflights.without(node);
     }

@@ -12,6 +12,8 @@ import java.util.TreeMap;
 /**
  * Remembers the hierarchies whose last standby was removed from the cluster. Their priorities look like those of a hierarchy that was made
  * for one node, and only they are a problem. That ends when an operator extends the hierarchy, even to the node that it has already.
+ *
+ * <p>The record decides no placement. Without it, the status would call a service ok that has just lost its ability to fail over.
  */
 public final class RemovedStandbys {
 
@@ -45,7 +47,7 @@ public final class RemovedStandbys {
         tx.reconfiguration = tx.reconfiguration.withRemovedStandbys(all);
     }
 
-    /** The operator has decided where the resource runs. */
+    /** Drops the record of a resource that an operator has extended or deleted. */
     static void forget(ClusterTransaction tx, Tag tag) {
         tx.reconfiguration =
                 tx.reconfiguration.withRemovedStandbys(SortedMaps.without(tx.reconfiguration.removedStandbys(), tag));

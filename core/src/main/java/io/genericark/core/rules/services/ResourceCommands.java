@@ -22,7 +22,13 @@ import io.genericark.core.state.NodeRole;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Creates, extends and deletes resources, and changes how they are monitored. */
+/**
+ * Creates, extends and deletes resources, and changes how they are monitored.
+ *
+ * <p>A resource is deleted only when no node owns it, awaits its release or may still run it, and it is never unextended from its owner.
+ * Otherwise the cluster would forget something that runs, and no node would ever stop it. The priorities of a resource are unique, so that
+ * they put its nodes in one order.
+ */
 public final class ResourceCommands {
     private static final int LOWEST_PRIORITY = 999;
 

@@ -40,6 +40,9 @@ import java.util.List;
  * </pre>
  *
  * The end of the maintenance and the loss of the node change nothing: the services may still run.
+ *
+ * <p>The log keeps such a hierarchy for its node before the guard stops enforcing the lease, and until a lease covers it again. At any
+ * moment one of the two keeps it from running on two nodes.
  */
 public final class UnprotectedServices {
 
@@ -111,7 +114,9 @@ public final class UnprotectedServices {
         }
     }
 
-    /** The node had to stop the hierarchy before it could leave it running. False when this is not about such a hierarchy. */
+    /**
+     * Records that the node has stopped a hierarchy that the log calls left running. False, and without effect, for any other hierarchy.
+     */
     static boolean maybeRecordRelease(ClusterTransaction tx, Command.Released c) {
         Preconditions.knownResource(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.before, c.tag());
@@ -135,7 +140,10 @@ public final class UnprotectedServices {
         return true;
     }
 
-    /** An operator knows that the machine is off, so nothing runs there. False when the node has left nothing running. */
+    /**
+     * Frees what a node has left running, because an operator has confirmed that its machine is off. False when it has left nothing
+     * running.
+     */
     public static boolean maybeConfirmOff(ClusterTransaction tx, Command.ConfirmLost c) {
         var left = on(tx.state(), c.node());
         var why = Message.of(MessageId.CONFIRMED_OFF, c.by(), c.node());
@@ -168,14 +176,17 @@ public final class UnprotectedServices {
         }
     }
 
-    /** When a remove takes effect; empty when it does at once. */
+    /** The clause that says when the stop of a hierarchy that was left running takes effect; empty for any other. */
     public static Message untilBack(Placement placement) {
         return placement.phase() == Phase.UNPROTECTED
                 ? Message.of("; it runs unprotected on {} and stops when ark is started there", placement.owner())
                 : Message.of("");
     }
 
-    /** A stopped node is a missing voter, and so is a store that the others cannot use. */
+    /**
+     * Adds an event if stopping ark on this node would cost the quorum, or the last spare vote. A store that the others cannot use is a
+     * missing voter, too.
+     */
     public static void warnAboutQuorum(ClusterTransaction tx, NodeId node) {
         var store = tx.store == null ? 0 : 1;
         var voters = tx.nodes.size() + store;
@@ -205,7 +216,7 @@ public final class UnprotectedServices {
         }
     }
 
-    /** The end of a maintenance does not end what was left running. */
+    /** Warns that what the node has left running stays unprotected, although its maintenance has ended. */
     public static void warnStillUnprotected(ClusterTransaction tx, NodeId node) {
         for (var hierarchy : on(tx.state(), node)) {
             tx.warning(hierarchy.name(), MessageId.STAYS_UNPROTECTED, hierarchy.name(), node, next(tx, node));
