@@ -36,6 +36,7 @@ class Kit(TypedDict, total=False):
     python: Literal["system"]
     remote: bool
     checkAfterRemove: bool
+    releaseStep: Literal['none']
     synchronous: bool
     address: bool
     standalonePreflight: bool

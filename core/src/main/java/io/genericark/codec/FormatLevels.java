@@ -105,6 +105,7 @@ public final class FormatLevels {
             new NewProperty(8, Policy.class, "checkAfterRemove", CheckAfterRemove.AUTO),
             new NewProperty(8, Command.Report.class, "tracking", Tracking.UNKNOWN),
             new NewProperty(8, LastOwner.class, "tracking", Tracking.UNKNOWN),
+            new NewProperty(9, Tracking.class, "hasNothingToRelease", false),
             new NewProperty(8, UnreleasedResource.class, "startedWith", null),
             new NewProperty(5, ClusterStore.class, "address", null),
             new NewProperty(5, Reconfiguration.class, "store", null));

@@ -12,7 +12,7 @@ public enum MessageCode {
     NODE_MODE_CHANGED("{} is now {}"),
     NODE_SUSPECTED(MessageId.NODE_SUSPECTED),
     NODE_LOST(MessageId.NODE_LOST),
-    LAST_WILL("its process ended, and its guard has released everything"),
+    LAST_WILL("its process ended, and its guard has released what ark tracks"),
 
     CUT_OFF(MessageId.CUT_OFF),
     WRONG_FENCING_TARGET(MessageId.WRONG_FENCING_TARGET),

@@ -297,6 +297,7 @@ public enum MessageId {
     NO_CONTROL_GROUPS(3116, "the guard cannot stop a service that clears its environment or changes its user"),
     ONLY_KIT_CAN_STOP(3117, "only its kit can stop {}"),
     HEALTHY_WITHOUT_PROCESSES(3118, "{} is healthy on {} without the processes that ark started"),
+    RUNS_ON_FORMER_OWNER(3119, "{} may still run on its former owner {}"),
 
     // Fencing
     FENCING_AFTER_TAKEOVER(3201, "lost nodes are shut down with {} after other nodes have taken over"),

@@ -60,7 +60,7 @@ public enum Ability {
     STANDALONE_PREFLIGHT,
     /**
      * {@link RecoveryKit#quickCheck} notices a stopped service on this node, so a {@code remove} has failed if the check stays healthy after
-     * it. Without this, the check confirms a stop only if {@code remove} has failed, or if the runtime has seen no process of the resource.
+     * it. Without this, the check is trusted only after it has once noticed a stop.
      * The policy {@code check-after-remove} overrides it. No action belongs to this.
      *
      * @since 0.4.0
@@ -78,7 +78,14 @@ public enum Ability {
      *
      * @since 0.4.0
      */
-    PREPARE_MOVE;
+    PREPARE_MOVE,
+    /**
+     * The resource leaves nothing on its node that would have to end when that node fails, so the status does not ask for a release step.
+     * This is also assumed of an {@link #ADDRESS}. No action belongs to this.
+     *
+     * @since 0.6.0
+     */
+    NOTHING_TO_RELEASE;
 
     /**
      * Adds what a kit declares about itself to the abilities of its interfaces.

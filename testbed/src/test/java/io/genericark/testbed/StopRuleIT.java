@@ -95,18 +95,17 @@ class StopRuleIT {
 
     @Test
     @org.junit.jupiter.api.Tag("safety")
-    void theStartOfAnUntrackedServiceNamesTheLineThatLetsItMove() {
+    void noSettingOfTheCheckHidesThatOnlyItsKitCanStopAService() {
         var tag = new Tag("route-advice");
 
-        assertThat(table.start(Kind.ROUTE, tag))
-                .contains("ark resource set route-advice --policy check-after-remove=on");
+        assertThat(table.start(Kind.ROUTE, tag)).contains("releaseStep = none");
         assertThat(ark("doctor")).contains("only its kit can stop route-advice");
         assertThat(ark("resource show route-advice")).contains("forced stop not possible");
 
         ark("resource set route-advice --policy check-after-remove=off");
 
         assertThat(ark("switchover route-advice --to node-b --yes")).contains("route-advice is in service on node-b");
-        assertThat(ark("status")).doesNotContain("can stop route-advice");
+        assertThat(ark("status")).contains("can stop route-advice");
     }
 
     @Test
@@ -147,8 +146,7 @@ class StopRuleIT {
 
             assertThat(ark("resource stop " + tag + " --yes"))
                     .contains(tag + " is out of service", "warning: ")
-                    .containsPattern(
-                            flag == Flag.STOP_FAILS ? "cannot stop " + tag : "ended it with SIG|took longer than");
+                    .containsPattern(flag == Flag.STOP_FAILS ? "cannot stop " + tag : "ended it with SIGTERM");
         }
     }
 

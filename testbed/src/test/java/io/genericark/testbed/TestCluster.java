@@ -39,7 +39,7 @@ import org.junit.jupiter.api.function.Executable;
  */
 final class TestCluster implements AutoCloseable {
     static final Duration LIMIT = Duration.ofMinutes(4);
-    static final String BY_LAST_WILL = "its process ended, and its guard has released everything";
+    static final String BY_LAST_WILL = "its process ended, and its guard has released what ark tracks";
     static final NodeId A = new NodeId("node-a");
     static final NodeId B = new NodeId("node-b");
     static final NodeId C = new NodeId("node-c");

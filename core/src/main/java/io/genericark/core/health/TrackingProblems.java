@@ -1,7 +1,9 @@
 package io.genericark.core.health;
 
+import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
+import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.advice.Advice;
@@ -11,6 +13,7 @@ import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,9 +29,13 @@ public final class TrackingProblems {
     private static Optional<Problem> escaped(ClusterState state, Resource resource) {
         var tag = resource.tag();
         var owner = state.placementOf(tag).owner();
-        if (owner == null
-                || !state.statusOf(tag, owner).state().inService()
-                || !state.trackingOf(tag).hasEscaped()) {
+        return owner == null || !state.statusOf(tag, owner).state().inService()
+                ? Optional.empty()
+                : escaped(tag, owner, state.trackingOf(tag));
+    }
+
+    private static Optional<Problem> escaped(Tag tag, NodeId owner, Tracking tracking) {
+        if (!tracking.hasEscaped()) {
             return Optional.empty();
         }
         return Optional.of(
@@ -56,42 +63,64 @@ public final class TrackingProblems {
             return Stream.empty();
         }
         var tracking = state.trackingOf(tag);
-        var isDecided = tracking.isDecided(resource.policy().checkAfterRemove());
-        return Stream.of(
-                        tracking.isKnown() && !tracking.isTracked() && !tracking.hasEscaped() && !isDecided
-                                ? Optional.of(untracked(resource, tracking))
-                                : Optional.<Problem>empty(),
-                        unproven(resource, tracking.whenStopped()).filter(_ -> !isDecided))
-                .flatMap(Optional::stream);
+        // until nodes can report that a kit has nothing to release, every route would get the note
+        var mayBeARoute = tracking.check() == Tracking.Check.DECLARED_OFF && !state.has(Feature.RELEASE_DECLARATIONS);
+        return mayBeARoute ? Stream.empty() : notes(resource, tracking);
     }
 
-    private static Problem untracked(Resource resource, Tracking tracking) {
-        var tag = resource.tag();
+    /** What the owner of a resource reports itself while the log cannot hold its observations. */
+    public static Stream<Diagnostic> onOwner(Resource resource, NodeId owner, Tracking tracking) {
+        return Stream.concat(escaped(resource.tag(), owner, tracking).stream(), notes(resource, tracking))
+                .map(problem -> new Diagnostic(problem.severity(), problem.what(), problem.why(), problem.next()));
+    }
+
+    private static Stream<Problem> notes(Resource resource, Tracking tracking) {
+        var isUntracked =
+                tracking.mayOutlastRelease() && !tracking.hasEscaped() && tracking.check() != Tracking.Check.REPLICATED;
+        return Stream.concat(
+                isUntracked ? Stream.of(untracked(resource)) : Stream.empty(),
+                unproven(resource, tracking)
+                        .filter(_ -> !tracking.isDecided(resource.policy().checkAfterRemove()))
+                        .stream());
+    }
+
+    private static Problem untracked(Resource resource) {
         return note(
                 "untracked ",
                 resource,
-                Message.of(MessageId.ONLY_KIT_CAN_STOP, tag),
-                Message.of("ark has seen no process of it, and has no release step for it"),
-                tracking.check() == Tracking.Check.NONE
-                        ? Message.of(
-                                "give the kit a release step, or accept that: ark resource set {} --policy check-after-remove=off",
-                                tag)
-                        : Message.of(
-                                "if its check fails once it has stopped: ark resource set {} --policy check-after-remove=on."
-                                        + " If the check stays healthy, as for a route, set it to off",
-                                tag));
+                Message.of(MessageId.ONLY_KIT_CAN_STOP, resource.tag()),
+                Message.of(
+                        "ark has seen no process of it and has no release step for it, so it keeps running when its node fails"),
+                Message.of(
+                        "add one line to kit {}: releaseStep = remove if it consists of executables, or else ctx.letGo with the stop command."
+                                + " If nothing has to end, as for a route: releaseStep = none",
+                        resource.kit()));
     }
 
-    private static Optional<Problem> unproven(Resource resource, Tracking.Answer whenStopped) {
+    private static Optional<Problem> unproven(Resource resource, Tracking tracking) {
         var tag = resource.tag();
         var what = Message.of(MessageId.CHECK_NOT_PROVEN, tag);
-        return switch (whenStopped) {
+        return switch (tracking.whenStopped()) {
+            case NOT_ASKED ->
+                tracking.mayOutlastRelease()
+                                && tracking.mayProbe(resource.policy().checkAfterRemove())
+                        ? Optional.of(note(
+                                "unproven ",
+                                resource,
+                                what,
+                                Message.of(
+                                        "it has not noticed a stop yet, so it cannot keep the service from running twice"),
+                                Message.of(
+                                        "set checkAfterRemove in kit {}: true if the check fails once the service has stopped, or else false",
+                                        resource.kit())))
+                        : Optional.empty();
             case HEALTHY ->
                 Optional.of(note(
                         "unproven ",
                         resource,
                         what,
-                        Message.of("it said healthy before the first start, so it does not confirm a stop"),
+                        Message.of(
+                                "it said healthy while the service should have been stopped, so it does not confirm a stop"),
                         Message.of(
                                 "if the service ran already: ark resource set {} --policy check-after-remove=on."
                                         + " If the check is meant to stay healthy, set it to off",
@@ -105,7 +134,7 @@ public final class TrackingProblems {
                         Message.of(
                                 "make quickCheck fail while the service is stopped; ark kit test {} tries that",
                                 resource.kit())));
-            case NOT_ASKED, FAILED, UNANSWERED -> Optional.empty();
+            case FAILED, UNANSWERED -> Optional.empty();
         };
     }
 

@@ -30,6 +30,8 @@ public record StopProgress(Probe before, Remove remove, Release release, Probe a
         /** The remove has reported success, and no process of the resource is left. */
         SUCCEEDED,
         FAILED,
+        /** It had succeeded, and has run once more, because a check that is not trusted did not confirm it. */
+        REPEATED,
         /** An operator has stopped the resource by hand, and has confirmed that. */
         CONFIRMED
     }

@@ -4,9 +4,16 @@ package io.genericark.core.resource;
  * What a node has observed about a resource, and what its kit declares. {@code StopRule} decides from it when the resource has stopped.
  *
  * @param hasReleaseSteps whether its kit has registered any since its last restore
- * @param whenStopped what the check answered before the first start
+ * @param whenStopped what the check has answered while the resource was stopped: before a start, or after a remove
+ * @param hasNothingToRelease whether its kit declares that nothing has to end on a node that fails
  */
-public record Tracking(Processes processes, boolean hasReleaseSteps, Check check, Answer whenStopped) {
+public record Tracking(
+        Processes processes, boolean hasReleaseSteps, Check check, Answer whenStopped, boolean hasNothingToRelease) {
+
+    /** Of a kit that does not declare that it has nothing to release. */
+    public Tracking(Processes processes, boolean hasReleaseSteps, Check check, Answer whenStopped) {
+        this(processes, hasReleaseSteps, check, whenStopped, false);
+    }
 
     /** No kit-host has reported on the resource. */
     public static final Tracking UNKNOWN = new Tracking(Processes.UNKNOWN, false, Check.NONE, Answer.NOT_ASKED);
@@ -67,6 +74,11 @@ public record Tracking(Processes processes, boolean hasReleaseSteps, Check check
         return (processes == Processes.OUTLIVED || processes == Processes.ESCAPED) && !hasReleaseSteps;
     }
 
+    /** Whether the resource may keep running when the guard has released everything that it can find. */
+    public boolean mayOutlastRelease() {
+        return isKnown() && !hasNothingToRelease && (!isTracked() || hasEscaped());
+    }
+
     /** Whether the operator or the kit has said if the check confirms a stop. */
     public boolean isDecided(CheckAfterRemove policy) {
         return policy != CheckAfterRemove.AUTO
@@ -109,11 +121,16 @@ public record Tracking(Processes processes, boolean hasReleaseSteps, Check check
                 && (check != Check.UNDECLARED || policy == CheckAfterRemove.ON || processes != Processes.SEEN);
     }
 
-    /** A node that got the resource by a move has not asked the check before a start, and takes over what misled the last owner. */
+    /** A node that got the resource by a move has no answer of its own yet, and takes over that of the last owner. */
     public Tracking inheriting(Tracking lastOwners) {
         var theirs = lastOwners.whenStopped;
-        return isKnown() && whenStopped == Answer.NOT_ASKED && (theirs == Answer.HEALTHY || theirs == Answer.UNANSWERED)
-                ? new Tracking(processes, hasReleaseSteps, check, theirs)
+        return isKnown() && whenStopped == Answer.NOT_ASKED && theirs != Answer.UNKNOWN
+                ? new Tracking(processes, hasReleaseSteps, check, theirs, hasNothingToRelease)
                 : this;
+    }
+
+    /** What nodes of version 0.5.0 can read. */
+    public Tracking withoutReleaseDeclaration() {
+        return new Tracking(processes, hasReleaseSteps, check, whenStopped);
     }
 }

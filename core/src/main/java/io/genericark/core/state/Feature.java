@@ -125,8 +125,11 @@ public enum Feature {
     /** Diagnostics and refusals keep their templates in the log, in its snapshots and in the replies of a node. */
     PROBLEM_TEMPLATES(8),
 
-// 0.6.0
-;
+    // 0.6.0
+
+    /** An owner reports that a kit has nothing to release. */
+    RELEASE_DECLARATIONS(9),
+    ;
 
     private final int level;
 

@@ -132,7 +132,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
 
     @Override
     public Set<Ability> abilities() {
-        return Ability.of(this, Ability.NO_CHECK_AFTER_REMOVE);
+        return Ability.of(this, Ability.NO_CHECK_AFTER_REMOVE, Ability.NOTHING_TO_RELEASE);
     }
 
     @Override

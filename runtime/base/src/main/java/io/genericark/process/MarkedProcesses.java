@@ -59,6 +59,11 @@ public final class MarkedProcesses {
         return GROUPS.carrying(marks);
     }
 
+    /** The processes with these marks. Reads all processes only if their control group has none. */
+    public static List<Long> members(Set<ProcessMarker> marks) {
+        return GROUPS.members(marks);
+    }
+
     /**
      * Those with these marks whose parent is not among them: the main processes of a service, without their workers. Reads all processes only
      * if their control group has none.

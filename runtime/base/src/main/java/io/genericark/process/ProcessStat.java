@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /**
  * What every user may read of a process in {@code /proc/PID/stat}, without waiting for the process. Source: proc_pid_stat(5), fields 3
- * (state), 4 (parent), 6 (session), 9 (flags), 19 (nice), 22 (start), 26 (start of the code; 0 until execve is done), 50 and 51 (start and
+ * (state), 4 (parent), 6 (session), 9 (flags), 19 (nice), 22 (start), 26 (start of the code; 0 until execve is done), 34 (caught signals), 50 and 51 (start and
  * end of the environment).
  *
  * @param startedTicks when it was started, since boot
@@ -21,9 +21,11 @@ public record ProcessStat(
         long startedTicks,
         boolean isKernelThread,
         boolean isStarted,
-        boolean hasNoEnvironment) {
+        boolean hasNoEnvironment,
+        boolean catchesSigterm) {
 
     private static final long KERNEL_THREAD = 0x0020_0000; // PF_KTHREAD
+    private static final long SIGTERM = 1 << 14;
 
     public static ProcessStat of(Path directory) throws IOException {
         return parse(Files.readString(directory.resolve("stat")));
@@ -48,7 +50,8 @@ public record ProcessStat(
                 number(fields, 22),
                 (number(fields, 9) & KERNEL_THREAD) != 0,
                 number(fields, 26) != 0,
-                number(fields, 50) == number(fields, 51));
+                number(fields, 50) == number(fields, 51),
+                (number(fields, 34) & SIGTERM) != 0);
     }
 
     private static long number(String[] fields, int field) {

@@ -2,14 +2,17 @@ package io.genericark.process;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The running processes, without zombies and kernel threads. Stateless and thread-safe; listing all of them blocks for
@@ -18,6 +21,7 @@ import java.util.Optional;
 public final class ProcessTable {
 
     private static final Path PROC = Path.of("/proc");
+    private static final String TCP_LISTEN = "0A";
 
     private ProcessTable() {}
 
@@ -80,6 +84,48 @@ public final class ProcessTable {
             }
         }
         return files;
+    }
+
+    /** Whether a process holds a TCP socket that listens; false if it has ended, and where that is not known. */
+    public static boolean isListening(long pid) {
+        Path directory = PROC.resolve(Long.toString(pid));
+        Set<String> listening = new HashSet<>();
+        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(directory.resolve("fd"))) {
+            for (Path table : List.of(directory.resolve("net/tcp"), directory.resolve("net/tcp6"))) {
+                (Files.exists(table) ? text(table) : "")
+                        .lines()
+                        .map(line -> line.strip().split(" +", -1))
+                        .filter(fields -> fields.length > 9 && fields[3].equals(TCP_LISTEN))
+                        .forEach(fields -> listening.add("socket:[" + fields[9] + "]"));
+            }
+            for (Path descriptor : descriptors) {
+                if (listening.contains(target(descriptor))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException | DirectoryIteratorException ended) {
+            return false;
+        }
+    }
+
+    private static String target(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString();
+        } catch (IOException closed) {
+            return "";
+        }
+    }
+
+    /** Whether a process has a handler for SIGTERM; false if it has ended, and where that is not known. */
+    public static boolean catchesSigterm(long pid) {
+        try {
+            return !Platform.isWindows()
+                    && ProcessStat.parse(text(PROC.resolve(Long.toString(pid), "stat")))
+                            .catchesSigterm();
+        } catch (IOException ended) {
+            return false;
+        }
     }
 
     public static Optional<Entry> readFromProc(long pid) {

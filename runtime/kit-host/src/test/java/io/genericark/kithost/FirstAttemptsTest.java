@@ -58,9 +58,16 @@ class FirstAttemptsTest {
             export const quickCheck = (ctx) => ctx.exec(['SHOPCTL', 'status']).ok;
             """;
 
+    private static final String RETURNING = """
+            export const restore = (ctx) => ctx.exec(['SHOPCTL', 'start']);
+            export const remove = (ctx) => ctx.exec(['SHOPCTL', 'stop']);
+            export const quickCheck = (ctx) => %s;
+            """;
+
     private static final Map<String, String> OTHERS = Map.of(
             "failover.js", CARELESS.formatted(""),
             "declared.js", CARELESS.formatted("checkAfterRemove: true"),
+            "crashing.js", RETURNING.formatted("ctx.http('http://127.0.0.1:CLOSED/').status === 200"),
             "exempt.js", CARELESS.formatted("checkAfterRemove: false"),
             "remote.js", CARELESS.formatted("remote: true"),
             "address.js", CARELESS.formatted("address: true"),
@@ -82,6 +89,10 @@ class FirstAttemptsTest {
         for (var other : OTHERS.entrySet()) {
             install(new Attempt(other.getKey(), Verdict.WORKS, "", other.getValue()));
         }
+        for (var kit : List.of("recorded.js", "learning.js", "hook.js")) {
+            install(new Attempt(kit, Verdict.WORKS, "", CARELESS.formatted("")));
+        }
+        install(new Attempt("sick.js", Verdict.WORKS, "", RETURNING.formatted("false")));
         install(new Attempt(
                 "blind.js",
                 Verdict.WORKS,
@@ -131,9 +142,12 @@ class FirstAttemptsTest {
     }
 
     private FromHost.Finished run(String kit, KitAction action, Cause cause, long timeoutMillis) {
+        return host.run(kit, action, kit, kit, facts(cause), timeoutMillis);
+    }
+
+    private static ClusterFacts facts(Cause cause) {
         var ownership = new Ownership(Optional.of("node-a"), Optional.empty(), Optional.empty(), cause);
-        return host.run(
-                kit, action, kit, kit, new ClusterFacts(ownership, Optional.empty(), Optional.empty()), timeoutMillis);
+        return new ClusterFacts(ownership, Optional.empty(), Optional.empty());
     }
 
     private FromHost.Finished removeWithFailingStop(String kit) throws IOException {
@@ -240,7 +254,7 @@ class FirstAttemptsTest {
     }
 
     @Test
-    void theCheckOverrulesAReturnedFailureOfAStartButNotOfAStop() throws IOException {
+    void theCheckOverrulesAReturnedFailure() throws IOException {
         run("return-exec", KitAction.RESTORE); // proves the check
         Files.delete(shop("return-exec").resolve("running"));
         var removed = run("return-exec", KitAction.REMOVE);
@@ -248,10 +262,42 @@ class FirstAttemptsTest {
         var restored = run("return-exec", KitAction.RESTORE);
         Files.delete(running);
 
-        assertThat(removed.outcome()).isEqualTo(Outcome.BROKEN);
-        assertThat(removed.reason()).contains("ended with exit code 1");
+        assertThat(removed.outcome()).isEqualTo(Outcome.OK);
+        assertThat(removed.warning()).contains("ended with exit code 1", "finds the service stopped");
         assertThat(restored.outcome()).isEqualTo(Outcome.OK);
         assertThat(restored.warning()).contains("finds the service running");
+    }
+
+    @Test
+    void aReturnedFailureOfARemoveStandsUnlessTheCheckFindsNoServiceAtAll() {
+        assertThat(run("crashing", KitAction.REMOVE).outcome()).isEqualTo(Outcome.OK);
+        assertThat(run("sick", KitAction.REMOVE).outcome()).isEqualTo(Outcome.BROKEN);
+    }
+
+    @Test
+    void aRunningServiceKeepsWhatVersion4HasRecordedAboutItsCheck() throws IOException {
+        Files.createFile(shop("recorded").resolve("running"));
+        var checks = Files.createDirectories(directory.resolve("state/kits/checks"));
+        Files.writeString(checks.resolve("recorded.check"), "FAILED recorded\n");
+
+        assertThat(whenStopped(run("recorded", KitAction.QUICK_CHECK))).isEqualTo(Answer.FAILED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"learning, false, FAILED", "hook, true, HEALTHY"})
+    void theFirstStopShowsWhetherACheckNoticesIt(String kit, boolean staysHealthy, Answer learned) throws IOException {
+        run(kit, KitAction.RESTORE, Cause.FAILOVER, 90_000);
+        assertThat(whenStopped(run(kit, KitAction.QUICK_CHECK))).isEqualTo(Answer.NOT_ASKED);
+        run(kit, KitAction.REMOVE);
+        if (staysHealthy) {
+            Files.createFile(shop(kit).resolve("running"));
+        }
+
+        assertThat(whenStopped(host.probe(kit, kit, facts(Cause.FAILOVER)))).isEqualTo(learned);
+    }
+
+    private static Answer whenStopped(FromHost.Finished finished) {
+        return finished.observation().orElseThrow().whenStopped();
     }
 
     @Test
@@ -267,13 +313,13 @@ class FirstAttemptsTest {
     }
 
     @Test
-    void aMoveRunsNoCheckFirst() {
-        for (var cause : List.of(Cause.FAILOVER, Cause.SWITCHOVER)) {
+    void aMoveRunsNoCheckFirstExceptASwitchoverWhileNoNodeKnowsItsAnswer() {
+        for (var cause : List.of(Cause.FAILOVER, Cause.SWITCHOVER, Cause.SWITCHOVER)) {
             assertQuiet(run("failover", KitAction.RESTORE, cause, 90_000), Outcome.OK);
             assertQuiet(run("failover", KitAction.REMOVE), Outcome.OK);
         }
 
-        assertThat(shop("failover").resolve("calls")).hasContent("start\nstop\nstart\nstop");
+        assertThat(shop("failover").resolve("calls")).hasContent("start\nstop\nstatus\nstart\nstop\nstart\nstop");
     }
 
     @Test

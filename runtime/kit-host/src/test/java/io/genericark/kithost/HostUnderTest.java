@@ -169,6 +169,15 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
         return answer(actionId);
     }
 
+    /** The check during a stop, which has no epoch. */
+    FromHost.Finished probe(String kit, String tag, ClusterFacts facts) {
+        long actionId = ids.incrementAndGet();
+        answers.put(actionId, new CompletableFuture<>());
+        client.start(
+                new ActionRequest(actionId, tag, "", kit, KitAction.QUICK_CHECK, Map.of(), 0, 7, 90_000, 0, 0, facts));
+        return answer(actionId);
+    }
+
     long start(
             String kit, KitAction action, String tag, Map<String, String> parameters, long epoch, long timeoutMillis) {
         long actionId = ids.incrementAndGet();

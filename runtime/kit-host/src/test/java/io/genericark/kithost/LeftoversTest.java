@@ -4,12 +4,18 @@ import static io.genericark.kitclient.protocol.KitAction.QUICK_CHECK;
 import static io.genericark.kitclient.protocol.KitAction.REMOVE;
 import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static io.genericark.testing.Prerequisites.require;
+import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.api.Ownership;
+import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessTable;
+import io.genericark.process.Signals;
 import io.genericark.process.linux.ControlGroups;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +24,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,11 +32,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is left of a resource when its remove says that it has succeeded. */
 @Tag("ci")
 class LeftoversTest {
+
+    private static final ClusterFacts OWNED = new ClusterFacts(
+            new Ownership(Optional.of("node-a"), Optional.empty(), Optional.empty(), Ownership.Cause.START),
+            Optional.empty(),
+            Optional.empty());
 
     @TempDir
     Path directory;
@@ -128,6 +141,122 @@ class LeftoversTest {
 
         assertThat(directory.resolve("scripts/slow/flushed")).exists();
         assertThat(removed.warning()).isEmpty();
+    }
+
+    /** A server that needs longer to save than the second that it would get at the end of the timeout. */
+    private static final String SAVING =
+            "trap '%s sleep 3 && touch saved; exit' TERM; touch up; while :; do sleep 0.1; done";
+
+    private FromHost.Finished removeInACluster(String restore, String remove, String server, long timeoutMillis) {
+        new ScriptFiles(directory)
+                .executable("shop", "server", server)
+                .executable("shop", "restore", restore + " & echo $! > pid; until [ -e up ]; do sleep 0.05; done")
+                .executable("shop", "remove", remove);
+        assertThat(host.run("shop", RESTORE, "web", "", OWNED).outcome()).isEqualTo(Outcome.OK);
+        return host.run("shop", REMOVE, "web", "", OWNED, timeoutMillis);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sh -c './server; true' | kill $(cat pid)
+            ./server               | true
+            ./server               | kill -STOP $(cat pid)
+            """)
+    void aServerThatTheRemoveHasNotReachedGetsSigtermInTimeToSave(String restore, String remove) {
+        var removed = removeInACluster(restore, remove, SAVING.formatted(""), 20_000);
+
+        assertThat(directory.resolve("scripts/shop/saved")).exists();
+        assertThat(removed.warning()).contains("ended it with SIGTERM");
+    }
+
+    @Test
+    void aServerThatASecondSigtermWouldAbortGetsNone() {
+        var removed = removeInACluster("./server", "kill $(cat pid)", SAVING.formatted("trap - TERM;"), 20_000);
+
+        assertThat(directory.resolve("scripts/shop/saved")).exists();
+        assertThat(removed.warning()).isEmpty();
+    }
+
+    @Test
+    void aServerThatDoesNotEndGetsOneSigtermAndThenSigkill() {
+        var server = "trap 'echo TERM >> signals' TERM; touch up; while :; do sleep 0.1; done";
+
+        var removed = removeInACluster("./server", "true", server, 8_000);
+
+        assertThat(directory.resolve("scripts/shop/signals")).hasContent("TERM");
+        assertThat(removed.warning()).contains("ended it with SIGKILL");
+        assertThat(host.processesOf("web")).isEmpty();
+    }
+
+    private Processes processesAtCheck() {
+        return host.run("shop", QUICK_CHECK, "web", "", OWNED)
+                .observation()
+                .orElseThrow()
+                .processes();
+    }
+
+    /** The main process ends, and the check still passes. Its child is a job, or else the server itself. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            touch up; exec sleep 600 | OUTLIVED
+            exec python3 -c 'import socket, time; s = socket.create_server(("127.0.0.1", 0)); open("up", "w"); time.sleep(600)' | SEEN
+            """)
+    void anOldChildDoesNotHideThatTheServiceHasOutlivedItsProcesses(String child, Processes expected)
+            throws IOException {
+        requireProgram("python3", "python3");
+        new ScriptFiles(directory)
+                .executable("shop", "child", child)
+                .executable(
+                        "shop",
+                        "restore",
+                        "sh -c './child; true' & echo $! > pid; until [ -e up ]; do sleep 0.05; done")
+                .executable("shop", "quickCheck", "true")
+                .executable("shop", "remove", "true");
+        host.run("shop", RESTORE, "web", "", OWNED);
+        assertThat(processesAtCheck()).isEqualTo(Processes.SEEN);
+
+        long main = pid("scripts/shop/pid");
+        Signals.process(main, Signals.Signal.KILL);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> ProcessTable.read(main).isEmpty());
+
+        assertThat(List.of(processesAtCheck(), processesAtCheck())).containsOnly(expected);
+    }
+
+    @Test
+    void anInitScriptWhoseStatusAlwaysSucceedsIsReleasedByItsProcesses() throws Exception {
+        var script = new ScriptFiles(directory).file("shop", """
+                #!/bin/sh
+                case $1 in
+                  start) sleep 600 & ;;
+                  stop) exit 1 ;;
+                  status) exit 0 ;;
+                esac
+                """);
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+        host.run("shop", RESTORE, "web", "", OWNED);
+        var step = new ProcessBuilder(
+                "sh", directory.resolve("state/kits/release/web.sh").toString());
+        assertThat(step.start().waitFor()).isNotZero();
+
+        assertThat(processesAtCheck()).isEqualTo(Processes.SEEN);
+
+        assertThat(step.start().waitFor()).isZero();
+    }
+
+    @Test
+    void aFirstStartWaitsForItsServiceAfterAClientHasEnded() throws IOException {
+        new ScriptFiles(directory)
+                .executable("shop", "restore", "sleep 600 & echo $! > pid")
+                .executable("shop", "quickCheck", "false")
+                .executable("shop", "remove", "true");
+        host.run("shop", RESTORE, "web", "", OWNED);
+        long client = pid("scripts/shop/pid");
+        Signals.process(client, Signals.Signal.KILL);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> ProcessTable.read(client).isEmpty());
+
+        assertThat(processesAtCheck()).isEqualTo(Processes.SEEN);
     }
 
     /** Such as the one PostgreSQL server that a member and a primary resource have. */

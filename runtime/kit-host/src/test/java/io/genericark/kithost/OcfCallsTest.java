@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Ownership;
+import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
@@ -249,7 +250,13 @@ class OcfCallsTest {
 
     private static ClusterFacts facts(Ownership ownership, ActionTimeouts policy) {
         return new ClusterFacts(
-                ownership, Optional.empty(), Optional.empty(), Optional.empty(), false, Map.of(), Optional.of(policy));
+                ownership,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                CheckFacts.NONE,
+                Map.of(),
+                Optional.of(policy));
     }
 
     private static Duration seconds(long seconds) {

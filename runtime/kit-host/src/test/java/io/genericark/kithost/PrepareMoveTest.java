@@ -3,6 +3,7 @@ package io.genericark.kithost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.Ownership;
+import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
@@ -102,7 +103,13 @@ class PrepareMoveTest {
     private FromHost.Finished prepare(String kit, String id, String owner, String target) {
         var ownership = new Ownership(Optional.of(owner), Optional.empty(), Optional.empty(), Ownership.Cause.START);
         var facts = new ClusterFacts(
-                ownership, Optional.empty(), Optional.empty(), Optional.of(target), false, Map.of(), Optional.empty());
+                ownership,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(target),
+                CheckFacts.NONE,
+                Map.of(),
+                Optional.empty());
         return host.run(kit, KitAction.PREPARE_MOVE, kit, id, facts);
     }
 }

@@ -167,11 +167,13 @@ public final class ResourceText {
     /** Adds the lines about how the resource stops, as observed by the node on which it was last in service. */
     private void stop(Tracking tracking, CheckAfterRemove policy) {
         line("forced stop", forcedStop(tracking));
-        var use = tracking.probesEveryStop(policy)
-                ? Message.of("the check confirms every stop")
-                : tracking.mayProbe(policy)
-                        ? Message.of("the check confirms a stop whose remove has failed")
-                        : Message.of("the check confirms no stop");
+        var use = tracking.mayProbe(policy) && !tracking.isCheckTrusted(policy)
+                ? Message.of("the check only warns until it has noticed a stop")
+                : tracking.probesEveryStop(policy)
+                        ? Message.of("the check confirms every stop")
+                        : tracking.mayProbe(policy)
+                                ? Message.of("the check confirms a stop whose remove has failed")
+                                : Message.of("the check confirms no stop");
         line("stop check", tracking.isKnown() ? Message.of("{}: {}", word(policy), use) : policy);
     }
 

@@ -153,6 +153,9 @@ final class KitHost {
             machine.deliverSoon(new NodeEvent.ActionFinished(order.actionId(), planned));
             return;
         }
+        if (order.action() == Action.REMOVE) {
+            machine.trueStates.removing(order.tag());
+        }
         var seen = order.action() == Action.REMOVE && world.operations.isBusy(machine, order.tag())
                 ? act(order, ActionResult.of(Outcome.FAILED, "it is busy"))
                 : order.action() == Action.PROBE

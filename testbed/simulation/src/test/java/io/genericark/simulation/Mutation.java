@@ -51,6 +51,7 @@ final class Mutation {
     private static final Set<Safeguard> OF_STOPS = Set.of(
             Safeguard.REMAINING_PROCESSES_ARE_ENDED,
             Safeguard.HEALTHY_CHECK_BLOCKS,
+            Safeguard.UNTRUSTED_CHECK_IS_UNDONE,
             Safeguard.FAILED_REMOVE_IS_RELEASED,
             Safeguard.SICK_IS_NOT_STOPPED);
 
@@ -250,7 +251,11 @@ final class Mutation {
                 plan.small(3, plan.timing()).only(Map.of(KILL_NODE, 1), 3_000).troubled(300_000);
             case STALL_DOES_NOT_COUNT, STALL_EXCUSE_ENDS, KIT_HOST_BACKS_OFF, KIT_HOST_FAILURE_IS_REPORTED ->
                 plan.small(3, Timing.DEFAULT).only(Map.of(), 5_000).troubled(0);
-            case REMAINING_PROCESSES_ARE_ENDED, HEALTHY_CHECK_BLOCKS, FAILED_REMOVE_IS_RELEASED, SICK_IS_NOT_STOPPED ->
+            case REMAINING_PROCESSES_ARE_ENDED,
+                    HEALTHY_CHECK_BLOCKS,
+                    UNTRUSTED_CHECK_IS_UNDONE,
+                    FAILED_REMOVE_IS_RELEASED,
+                    SICK_IS_NOT_STOPPED ->
                 plan.small(3, Timing.DEFAULT)
                         .only(Map.of(), 5_000)
                         .busy(Operator.Habit.SWITCHOVERS, 1_000, 0)

@@ -16,8 +16,8 @@ import java.util.Set;
  * Makes the services of one machine differ from what their kits report: a remove fails although it has worked, or succeeds although it has
  * not, and a check fails for a sick service as for a stopped one. {@link OneActs} judges by what truly runs.
  *
- * <p>It leaves out what no observation could reveal, and what the failure model lists: a remove lies only to a check that is in use and
- * would notice, a service does not fall sick during its stop, and an untracked service ends with the lease of its node.
+ * <p>It leaves out what no observation could reveal, and what the failure model lists: a remove lies only to a check that is trusted and
+ * would notice, a remove undoes what a check has repaired, a service does not fall sick during its stop, and an untracked service ends with the lease of its node.
  */
 final class TrueStates {
     private static final double FAULTS = 0.3;
@@ -42,6 +42,9 @@ final class TrueStates {
 
     /** Healthy at the beginning of their stop, and so until they end. */
     private final Set<Tag> healthyAtStop = new HashSet<>();
+
+    /** Started again by their check. */
+    private final Set<Tag> repaired = new HashSet<>();
 
     TrueStates(Machine machine) {
         this.machine = machine;
@@ -72,7 +75,7 @@ final class TrueStates {
                 kind == Kind.DAEMON ? Tracking.Processes.SEEN : Tracking.Processes.NONE,
                 kind == Kind.CONTAINER,
                 order.kit().equals(KitHost.BARE) ? Tracking.Check.NONE : CHECKS.get(chance.below(CHECKS.size())),
-                Tracking.Answer.NOT_ASKED);
+                chance.happens(0.6) ? Tracking.Answer.FAILED : Tracking.Answer.NOT_ASKED);
     }
 
     /** The result with what the kit-host has observed. An action that it has not answered itself has no observations. */
@@ -89,6 +92,7 @@ final class TrueStates {
 
     void started(Tag tag) {
         healthyAtStop.remove(tag);
+        repaired.remove(tag);
     }
 
     ActionResult probe(ActionOrder order, ActionResult planned) {
@@ -100,10 +104,27 @@ final class TrueStates {
         } else if (isHealthy(tag)) {
             healthyAtStop.add(tag);
             return ActionResult.OK;
+        } else if (repairs(order) && !machine.acting.has(tag)) {
+            machine.acting.set(tag, RunningResources.Condition.WORKING);
+            repaired.add(tag);
+            return ActionResult.OK;
         }
         return planned.outcome() == Outcome.OK || planned.outcome() == Outcome.DRIFTED
                 ? ActionResult.of(Outcome.FAILED, "it does not work")
                 : planned;
+    }
+
+    /** Whether the check starts the service when it finds it stopped. Such a check has never noticed a stop. */
+    private boolean repairs(ActionOrder order) {
+        var tracking = tracking(order);
+        return differ() && !tracking.isTracked() && !tracking.isCheckTrusted(CheckAfterRemove.AUTO);
+    }
+
+    /** Ends what the check has started since the last remove, whatever this one reports. */
+    void removing(Tag tag) {
+        if (repaired.remove(tag)) {
+            end(tag);
+        }
     }
 
     private boolean isHealthy(Tag tag) {
@@ -123,8 +144,10 @@ final class TrueStates {
     ActionResult mislead(ActionOrder order) {
         var tag = order.tag();
         var isDaemon = kind(tag) == Kind.DAEMON;
-        var isNoticed =
-                isHealthy(tag) && !world.silent.is(tag) && tracking(order).probesEveryStop(CheckAfterRemove.AUTO);
+        var isNoticed = isHealthy(tag)
+                && !world.silent.is(tag)
+                && tracking(order).probesEveryStop(CheckAfterRemove.AUTO)
+                && tracking(order).isCheckTrusted(CheckAfterRemove.AUTO);
         world.disturbances.kit(machine);
         if ((isDaemon || isNoticed) && world.trueStateChance.happens(0.5)) {
             if (isDaemon && world.safeguards.contains(Safeguard.REMAINING_PROCESSES_ARE_ENDED)) {

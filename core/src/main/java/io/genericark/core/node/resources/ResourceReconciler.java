@@ -301,8 +301,7 @@ public final class ResourceReconciler {
                             || local.state() instanceof LocalState.Restored
                             || local.state() instanceof LocalState.Adopted);
             var note = !isNothingNew ? local.note() : state == known.state() ? known.remark() : Message.of("");
-            var tracking =
-                    local.isIn() && step.cluster.has(Feature.TRACKING) ? tracking(step, tag, local) : Tracking.UNKNOWN;
+            var tracking = reportedTracking(step, tag, local);
             var changed = state != known.state()
                     || !StoredText.standsFor(known.note(), note.text())
                     || (tracking.isKnown() && !tracking.equals(step.cluster.trackingOf(tag)));
@@ -326,6 +325,14 @@ public final class ResourceReconciler {
             step.ask(new Command.Released(step.self, step.incarnation, placement.epoch(), hierarchy.key()));
         }
         forgetFailuresWhenStable(step, hierarchy, placement);
+    }
+
+    private static Tracking reportedTracking(NodeStep step, Tag tag, LocalResource local) {
+        if (!local.isIn() || !step.cluster.has(Feature.TRACKING)) {
+            return Tracking.UNKNOWN;
+        }
+        var tracking = tracking(step, tag, local);
+        return step.cluster.has(Feature.RELEASE_DECLARATIONS) ? tracking : tracking.withoutReleaseDeclaration();
     }
 
     private static void forgetFailuresWhenStable(NodeStep step, Hierarchy hierarchy, Placement placement) {

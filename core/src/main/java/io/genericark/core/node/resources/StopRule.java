@@ -1,5 +1,6 @@
 package io.genericark.core.node.resources;
 
+import io.genericark.core.node.StopProgress.Remove;
 import io.genericark.core.Safeguard;
 import io.genericark.core.node.StopProgress;
 import io.genericark.core.node.StopProgress.Probe;
@@ -14,21 +15,21 @@ import java.util.function.Predicate;
  *
  * <pre>
  *                   tracked                                          not tracked
- * remove succeeds   Its remaining processes get the rest of          Stopped, unless the check is in use
- *                   remove-timeout, then SIGKILL. Stopped when       and stays healthy.
- *                   they are gone.
- * remove fails      The same release as after a lost lease.          Blocked, unless the check was healthy
- *                   Stopped when no process is left and the steps    before this remove and has failed
- *                   have succeeded, also if there was nothing        after it.
+ * remove succeeds   Stopped: the kit-host has ended its remaining    Stopped.
+ *                   processes before it reports that.
+ * remove fails      The same release as after a lost lease.          Blocked, unless the check fails now and
+ *                   Stopped when no process is left and the steps    was healthy before this remove, or the
+ *                   have succeeded, also if there was nothing        start has left nothing.
  *                   left to kill.
  * </pre>
  *
- * A check that is in use ({@link Tracking#mayProbe}, {@link Tracking#probesEveryStop}) and stays healthy blocks in every cell; a tracked
- * resource is released first. The kit-host ends the remaining processes before it reports that a remove has succeeded.
+ * A {@linkplain Tracking#isCheckTrusted trusted} check that stays healthy blocks in every cell; a tracked resource is released first. Any
+ * other check only delays a successful remove for a moment, and leaves a warning.
  *
+ * @param hasLeftNothing whether the start has failed without leaving a process, although the last owner ran the resource by its processes
  * @param keeps whether a safeguard is in force
  */
-record StopRule(Tracking tracking, CheckAfterRemove policy, Predicate<Safeguard> keeps) {
+record StopRule(Tracking tracking, CheckAfterRemove policy, boolean hasLeftNothing, Predicate<Safeguard> keeps) {
 
     /** What follows. */
     enum Step {
@@ -49,15 +50,26 @@ record StopRule(Tracking tracking, CheckAfterRemove policy, Predicate<Safeguard>
     Step next(StopProgress progress, Time time) {
         if (progress.release() == Release.RUNNING) {
             return Step.AWAIT_RELEASE;
-        } else if (progress.release() == Release.FAILED) {
+        } else if (progress.release() == Release.FAILED && !onlyWarns(progress)) {
             return Step.BLOCKED;
         }
         return switch (progress.remove()) {
             case PENDING -> needsProbeFirst(progress) ? Step.PROBE : Step.REMOVE;
-            case SUCCEEDED -> tracking.probesEveryStop(policy) ? unlessHealthy(progress, time) : Step.STOPPED;
+            case SUCCEEDED -> isProbed(progress) ? unlessHealthy(progress, time) : Step.STOPPED;
             case FAILED -> afterFailure(progress, time);
-            case CONFIRMED -> Step.STOPPED;
+            case REPEATED, CONFIRMED -> Step.STOPPED;
         };
+    }
+
+    /** Whether the remove has succeeded, and the check is not trusted to contradict it. */
+    boolean onlyWarns(StopProgress progress) {
+        return (progress.remove() == Remove.SUCCEEDED || progress.remove() == Remove.REPEATED)
+                && !tracking.isCheckTrusted(policy);
+    }
+
+    /** A healthy answer takes an unproven check out of use, but the stop in which that happens is completed with it. */
+    private boolean isProbed(StopProgress progress) {
+        return tracking.probesEveryStop(policy) || progress.after() == Probe.HEALTHY;
     }
 
     /** The last regular check is too old to show that the service was healthy: a stop often begins because something has just failed. */
@@ -70,10 +82,14 @@ record StopRule(Tracking tracking, CheckAfterRemove policy, Predicate<Safeguard>
             return Step.RELEASE;
         }
         if (isTracked(progress)) {
-            return tracking.mayProbe(policy) ? unlessHealthy(progress, time) : Step.STOPPED;
+            var hasEndedIt = progress.release() == Release.SUCCEEDED && !tracking.hasEscaped();
+            var needsCheck = hasEndedIt ? tracking.isCheckTrusted(policy) : tracking.mayProbe(policy);
+            return needsCheck ? unlessHealthy(progress, time) : Step.STOPPED;
+        } else if (!tracking.mayProbe(policy)) {
+            return hasLeftNothing ? Step.STOPPED : Step.BLOCKED;
         }
         var wasHealthy = progress.before() == Probe.HEALTHY || !keeps.test(Safeguard.SICK_IS_NOT_STOPPED);
-        if (!wasHealthy || !tracking.mayProbe(policy)) {
+        if (!wasHealthy && !hasLeftNothing) {
             return Step.BLOCKED;
         } else if (progress.after() == Probe.FAILED) {
             return Step.STOPPED;
@@ -92,7 +108,9 @@ record StopRule(Tracking tracking, CheckAfterRemove policy, Predicate<Safeguard>
 
     /** A release needs no kit-host, so it stands in for a probe that cannot run. */
     private Step unconfirmed(StopProgress progress, Time time) {
-        if (time == Time.LEFT) {
+        if (onlyWarns(progress) && (time == Time.OVER || progress.release() != Release.NOT_TRIED)) {
+            return stopOnceMore(progress);
+        } else if (time == Time.LEFT) {
             return Step.PROBE;
         } else if (!isTracked(progress)) {
             return Step.BLOCKED;
@@ -100,6 +118,15 @@ record StopRule(Tracking tracking, CheckAfterRemove policy, Predicate<Safeguard>
             return Step.RELEASE;
         }
         return progress.after() == Probe.LOST ? Step.STOPPED : Step.BLOCKED;
+    }
+
+    /** The check may be one that repairs, and may have started the service again. */
+    private Step stopOnceMore(StopProgress progress) {
+        if (progress.release() != Release.NOT_TRIED || !keeps.test(Safeguard.UNTRUSTED_CHECK_IS_UNDONE)) {
+            return Step.STOPPED;
+        }
+        // the release step of an agent or an init script only repeats its remove
+        return tracking.hasReleaseSteps() && tracking.check() != Tracking.Check.PROMISED ? Step.RELEASE : Step.REMOVE;
     }
 
     /** If no kit-host has reported on the resource, what the guard has found is the only observation. */

@@ -25,6 +25,9 @@ final class StoppingService {
     /** A release step may return a moment before its service has ended. */
     private static final long AFTER_RELEASE_NANOS = 5_000_000_000L;
 
+    /** How long a check that is not trusted may delay a move. */
+    private static final long UNTRUSTED_CHECK_NANOS = 2_000_000_000L;
+
     private static final long SHORTEST_PAUSE_NANOS = 20_000_000;
     private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
 
@@ -79,15 +82,21 @@ final class StoppingService {
     static LocalResource removed(NodeStep step, Resource resource, LocalResource local, ActionResult result) {
         if (result.outcome() == ActionResult.Outcome.POSTPONED) {
             return step.keeps(Safeguard.POSTPONED_REMOVE_IS_REPEATED) ? local.idle() : LocalResource.OUT;
+        }
+        var stop = attempt(step, local);
+        var hasEnded = result.outcome() == ActionResult.Outcome.OK || result.outcome() == ActionResult.Outcome.FAILED;
+        if (stop.progress().remove() == Remove.SUCCEEDED && hasEnded) { // many kits fail to stop what has stopped
+            return conclude(step, resource, local, stop.withProgress(stop.progress().with(Remove.REPEATED)));
         } else if (result.outcome() != ActionResult.Outcome.OK) {
             return removeFailed(step, resource, local, result.reason());
         }
         var running = local.running();
-        var stop = attempt(step, local);
-        stop = stop.withProgress(stop.progress().with(Remove.SUCCEEDED))
-                .probing(step.now, running == null ? step.now : running.deadlineNanos())
-                .withWarning(result.warning());
-        return conclude(step, resource, local, stop);
+        var progress = stop.progress().with(Remove.SUCCEEDED);
+        var until = running == null ? step.now : running.deadlineNanos();
+        if (rule(step, resource, local, stop).onlyWarns(progress)) {
+            until = Math.min(until, step.now + UNTRUSTED_CHECK_NANOS);
+        }
+        return conclude(step, resource, local, stop.withProgress(progress).probing(step.now, until).withWarning(result.warning()));
     }
 
     static LocalResource removeFailed(NodeStep step, Resource resource, LocalResource local, String reason) {
@@ -141,9 +150,17 @@ final class StoppingService {
     }
 
     private static Step next(NodeStep step, Resource resource, LocalResource local, Stopping stop) {
-        var tracking = ResourceReconciler.tracking(step, resource.tag(), local);
-        return new StopRule(tracking, resource.policy().checkAfterRemove(), step::keeps)
+        return rule(step, resource, local, stop)
                 .next(stop.progress(), step.now < stop.untilNanos() ? StopRule.Time.LEFT : StopRule.Time.OVER);
+    }
+
+    private static StopRule rule(NodeStep step, Resource resource, LocalResource local, Stopping stop) {
+        var tracking = ResourceReconciler.tracking(step, resource.tag(), local);
+        var hasLeftNothing = stop.before() instanceof LocalState.Failed failed
+                && failed.action() == Action.RESTORE
+                && tracking.processes() == Tracking.Processes.NONE
+                && step.cluster.trackingOf(resource.tag()).processes() == Tracking.Processes.SEEN;
+        return new StopRule(tracking, resource.policy().checkAfterRemove(), hasLeftNothing, step::keeps);
     }
 
     /** Does at once what needs no action of the kit. */
@@ -154,9 +171,18 @@ final class StoppingService {
             case BLOCKED -> block(step, resource, local, stop);
             case STOPPED -> {
                 step.emit(new Effect.Stopped(resource.tag()));
-                yield LocalResource.out(stop.warning());
+                yield LocalResource.out(warning(step, resource, local, stop));
             }
         };
+    }
+
+    private static String warning(NodeStep step, Resource resource, LocalResource local, Stopping stop) {
+        var after = stop.progress().after();
+        if ((after != Probe.HEALTHY && after != Probe.LOST) || !rule(step, resource, local, stop).onlyWarns(stop.progress())) {
+            return stop.warning();
+        }
+        return (stop.warning().isEmpty() ? "" : stop.warning() + "; ") + resource.tag() + " may still run on " + step.self
+                + ": its remove reported success, but quickCheck does not confirm that. This check has never noticed a stop, so the service moves on";
     }
 
     private static LocalResource release(NodeStep step, Resource resource, LocalResource local, Stopping stop) {

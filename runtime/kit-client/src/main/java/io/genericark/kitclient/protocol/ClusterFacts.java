@@ -14,7 +14,6 @@ import java.util.Optional;
  * @param replication empty unless the resource has a replication policy
  * @param replica for {@link KitAction#WATCH_REPLICA}, this node's copy of the database that the resource depends on
  * @param target for {@link KitAction#PREPARE_MOVE}, the node that the resource is to move to
- * @param isCheckDecided whether the operator has said if the check confirms a stop
  * @param lostNodes the hosts of each lost node of the resource
  * @param timeouts those of the resource's policy; empty outside of a cluster
  */
@@ -23,7 +22,7 @@ public record ClusterFacts(
         Optional<Replicable.Context> replication,
         Optional<ReplicaWatcher.Replica> replica,
         Optional<String> target,
-        boolean isCheckDecided,
+        CheckFacts check,
         Map<String, List<String>> lostNodes,
         Optional<ActionTimeouts> timeouts) {
     public static final ClusterFacts NONE = new ClusterFacts(Ownership.UNKNOWN, Optional.empty(), Optional.empty());
@@ -31,6 +30,6 @@ public record ClusterFacts(
     /** Creates the facts of a cluster in which no move is prepared and no node is lost, with the default policy. */
     public ClusterFacts(
             Ownership ownership, Optional<Replicable.Context> replication, Optional<ReplicaWatcher.Replica> replica) {
-        this(ownership, replication, replica, Optional.empty(), false, Map.of(), Optional.empty());
+        this(ownership, replication, replica, Optional.empty(), CheckFacts.NONE, Map.of(), Optional.empty());
     }
 }

@@ -79,7 +79,7 @@ public final class ReleaseScript {
      * @throws UncheckedIOException when it cannot be written: the resource must not be started then
      */
     public LetGoStep write(Path directory, String tag) {
-        Path file = directory.toAbsolutePath().resolve(URLEncoder.encode(tag, StandardCharsets.UTF_8) + ".sh");
+        Path file = file(directory, tag);
         Path whole = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.createDirectories(directory);
@@ -94,6 +94,15 @@ public final class ReleaseScript {
                     e);
         }
         return LetGoStep.of("/bin/sh", file.toString());
+    }
+
+    private static Path file(Path directory, String tag) {
+        return directory.toAbsolutePath().resolve(URLEncoder.encode(tag, StandardCharsets.UTF_8) + ".sh");
+    }
+
+    /** The file by which the script of a resource, as {@code $0.blind}, knows that its service has stopped once its processes are killed. */
+    public static Path blindCheckFlag(Path directory, String tag) {
+        return Path.of(file(directory, tag) + ".blind");
     }
 
     /** Quotes a word for a POSIX shell. */

@@ -27,7 +27,10 @@ public interface HostContext extends MarkedContext {
     /** Notes that the action asks AWS or another machine. If it then times out, that says nothing about the service. */
     void asksElsewhere();
 
-    /** Notes that a restore or recover has returned a failure instead of throwing it. The kit's check then decides. */
+    /** Notes that a check fails because the service is not there at all, unlike one that runs and is sick. */
+    void foundNoService();
+
+    /** Notes that a restore, recover or remove has returned a failure instead of throwing it. The kit's check then decides. */
     void reportFailure(String reason);
 
     /** The directory for the scripts that release steps run. */

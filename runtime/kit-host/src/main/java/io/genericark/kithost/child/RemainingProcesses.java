@@ -2,79 +2,137 @@ package io.genericark.kithost.child;
 
 import io.genericark.process.Boottime;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.Platform;
 import io.genericark.process.ProcessMarker;
 import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The processes of a resource that still run after a successful {@code remove}. They may be writing their data, so they get the rest of the
- * time undisturbed: SIGTERM comes only just before SIGKILL.
- *
- * @param ended processes that had to be ended, for display
- * @param signal the last one that they got
- * @param left processes that could not be killed
+ * Ends the processes of a resource that outlast a successful {@code remove}. Each gets one SIGTERM after two seconds, so that it has the rest of
+ * the time to save its data, and SIGKILL when that time is over. What is visibly shutting down gets no SIGTERM. Used once, by one thread.
  */
-public record RemainingProcesses(List<String> ended, Signals.Signal signal, List<String> left) {
+public final class RemainingProcesses {
+    private static final Duration BY_ITSELF = Duration.ofSeconds(2);
 
-    /** For each of the two signals, but no more than a tenth of the time. */
-    private static final Duration AFTER_A_SIGNAL = Duration.ofSeconds(1);
+    /** Kept for SIGKILL and the action's answer, but no more than a tenth of the time. */
+    private static final Duration RESERVE = Duration.ofSeconds(1);
 
     private static final Duration BY_FORCE = Duration.ofSeconds(2);
     private static final long LONGEST_PAUSE_MILLIS = 200;
 
-    /** Copies. */
-    public RemainingProcesses {
-        ended = List.copyOf(ended);
-        left = List.copyOf(left);
+    /**
+     * What had to be done.
+     *
+     * @param ended the processes that got a signal, for display
+     * @param signal the last one that was needed
+     * @param left the processes that could not be killed
+     */
+    public record Result(List<String> ended, Signals.Signal signal, List<String> left) {
+        /** A remove that left nothing. */
+        public static final Result NONE = new Result(List.of(), Signals.Signal.TERM, List.of());
+
+        /** Copies. */
+        public Result {
+            ended = List.copyOf(ended);
+            left = List.copyOf(left);
+        }
     }
 
-    /** A remove that left nothing. */
-    public static final RemainingProcesses NONE = new RemainingProcesses(List.of(), Signals.Signal.TERM, List.of());
+    private final Set<ProcessMarker> marks;
+    private final Set<Long> before;
+    private final Set<Long> hadHandler;
+    private final Map<Long, Long> dueMillis = new HashMap<>();
+    private final Map<Long, String> signalled = new LinkedHashMap<>();
+
+    /** Records the processes of a resource on this node. Call it before the remove. */
+    public RemainingProcesses(ProcessMarker node, String tag) {
+        this.marks = Set.of(node, new ProcessMarker("ARK_TAG", tag));
+        this.before = Set.copyOf(MarkedProcesses.members(marks));
+        this.hadHandler = before.stream().filter(ProcessTable::catchesSigterm).collect(Collectors.toSet());
+    }
 
     /**
-     * Stops the remaining processes of a resource on this node.
+     * Waits until no process is left.
      *
      * @param timeLeft the time that the action has left
      * @throws InterruptedException when the action was stopped
      */
-    public static RemainingProcesses end(ProcessMarker node, String tag, Duration timeLeft)
-            throws InterruptedException {
-        Set<ProcessMarker> marks = Set.of(node, new ProcessMarker("ARK_TAG", tag));
-        Duration afterSignal = Collections.min(List.of(AFTER_A_SIGNAL, timeLeft.dividedBy(10)));
-        List<Long> running = await(marks, timeLeft.minus(afterSignal.multipliedBy(2)));
-        if (running.isEmpty()) {
-            return NONE;
-        }
-        List<String> names = names(running);
-        running.forEach(pid -> Signals.process(pid, Signals.Signal.TERM));
-        if (await(marks, afterSignal).isEmpty()) {
-            return new RemainingProcesses(names, Signals.Signal.TERM, List.of());
-        }
-        MarkedProcesses.Killed killed = MarkedProcesses.killAll(marks, BY_FORCE);
-        return new RemainingProcesses(names, Signals.Signal.KILL, names(killed.left()));
-    }
-
-    /** Waits until all have ended or the time is over, and returns those that still run. A pause is a tenth of the wait so far. */
-    private static List<Long> await(Set<ProcessMarker> marks, Duration longest) throws InterruptedException {
+    public Result end(Duration timeLeft) throws InterruptedException {
         long start = Boottime.nanos();
+        long longest = timeLeft.toMillis() - Math.min(RESERVE.toMillis(), timeLeft.toMillis() / 10);
+        long patience = Math.min(BY_ITSELF.toMillis(), timeLeft.toMillis() / 2);
         List<Long> running = MarkedProcesses.carrying(marks);
-        for (long waited = 0;
-                !running.isEmpty() && waited < longest.toMillis();
-                waited = (Boottime.nanos() - start) / 1_000_000) {
-            Thread.sleep(Math.min(Math.clamp(waited / 10, 1, LONGEST_PAUSE_MILLIS), longest.toMillis() - waited));
+        for (long waited = 0; !running.isEmpty() && waited < longest; waited = (Boottime.nanos() - start) / 1_000_000) {
+            for (long pid : overlooked(running)) {
+                dueMillis.putIfAbsent(pid, waited + patience);
+                if (waited >= dueMillis.get(pid)) {
+                    terminate(pid);
+                }
+            }
+            Thread.sleep(Math.min(Math.clamp(waited / 10, 1, LONGEST_PAUSE_MILLIS), longest - waited));
             running = MarkedProcesses.carrying(marks);
         }
-        return running;
+        if (running.isEmpty()) {
+            return new Result(List.copyOf(signalled.values()), Signals.Signal.TERM, List.of());
+        }
+        List<String> killed = names(running);
+        return new Result(
+                killed,
+                Signals.Signal.KILL,
+                names(MarkedProcesses.killAll(marks, BY_FORCE).left()));
+    }
+
+    /** The processes that still need SIGTERM. Windows has no such signal, and would kill them. */
+    private List<Long> overlooked(List<Long> running) {
+        Set<Long> all = new HashSet<>(running);
+        List<Long> overlooked = new ArrayList<>();
+        for (long pid : Platform.isWindows() ? List.<Long>of() : running) {
+            boolean isNewChild =
+                    !before.contains(pid) && parent(pid, all).isPresent(); // it may be saving for its parent
+            if (!signalled.containsKey(pid) && !isNewChild && !isShuttingDown(pid, all)) {
+                overlooked.add(pid);
+            }
+        }
+        return overlooked;
+    }
+
+    /** A program that gives up its handler has received SIGTERM, and a second one would end it at once. Its children are left to it. */
+    private boolean isShuttingDown(long pid, Set<Long> all) {
+        return (hadHandler.contains(pid) && !ProcessTable.catchesSigterm(pid))
+                || parent(pid, all)
+                        .filter(parent -> isShuttingDown(parent, all))
+                        .isPresent();
+    }
+
+    private static Optional<Long> parent(long pid, Set<Long> all) {
+        return ProcessHandle.of(pid)
+                .flatMap(ProcessHandle::parent)
+                .map(ProcessHandle::pid)
+                .filter(all::contains);
+    }
+
+    /** A process that is stopped handles no signal until it continues. */
+    private void terminate(long pid) {
+        signalled.put(pid, name(pid));
+        Signals.process(pid, Signals.Signal.TERM);
+        Signals.process(pid, Signals.Signal.CONT);
     }
 
     private static List<String> names(List<Long> pids) {
-        return pids.stream()
-                .map(pid -> ProcessTable.read(pid).map(ProcessTable.Entry::name).orElse("process") + " (" + pid + ")")
-                .collect(Collectors.toList());
+        return pids.stream().map(RemainingProcesses::name).toList();
+    }
+
+    private static String name(long pid) {
+        return ProcessTable.read(pid).map(ProcessTable.Entry::name).orElse("process") + " (" + pid + ")";
     }
 }

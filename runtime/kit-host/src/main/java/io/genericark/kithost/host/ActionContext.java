@@ -62,6 +62,7 @@ final class ActionContext implements HostContext {
     private volatile @Nullable Parameters parameters;
     private volatile boolean isCheckLocal;
     private volatile boolean hasAskedElsewhere;
+    private volatile boolean hasFoundNoService;
     private volatile boolean hasBuiltProcesses;
     private volatile Optional<String> reportedFailure = Optional.empty();
 
@@ -340,6 +341,15 @@ final class ActionContext implements HostContext {
     public void asksElsewhere() {
         isCheckLocal = false;
         hasAskedElsewhere = true;
+    }
+
+    @Override
+    public void foundNoService() {
+        hasFoundNoService = true;
+    }
+
+    boolean hasFoundNoService() {
+        return hasFoundNoService;
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.genericark.kithost.host;
 
+import io.genericark.api.Ability;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.ActionRequest;
+import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Observation.Check;
@@ -37,6 +39,7 @@ final class ActionObserver {
     }
 
     void before() {
+        tracked.inherit(request.facts().check().whenStopped());
         if (request.action() == KitAction.RESTORE) {
             tracked.beforeRestore();
         } else if (request.action() == KitAction.REMOVE) {
@@ -58,8 +61,19 @@ final class ActionObserver {
         } else if (isRegularCheck()) {
             tracked.afterCheck(answer.outcome());
             tracked.runsVersion(() -> resources.version(request));
+        } else if (request.action() == KitAction.REMOVE) {
+            tracked.afterRemove(answer.outcome());
+        } else if (isOwner() && isUndecided(declared)) {
+            tracked.afterProbe(answer.outcome(), () -> resources.version(request));
         }
-        Observation seen = tracked.observation(declared);
+        Set<Ability> abilities = called.get().abilities();
+        Observation found = tracked.observation(declared);
+        Observation seen = new Observation(
+                found.processes(),
+                found.hasReleaseSteps(),
+                found.check(),
+                found.whenStopped(),
+                abilities.contains(Ability.NOTHING_TO_RELEASE) || abilities.contains(Ability.ADDRESS));
         return isRegularCheck() && answer.outcome() == Outcome.FAILED && tracked.hasStartEnded(declared)
                 ? endedEarly(answer, seen)
                 : new Result(answer, Optional.of(seen));
@@ -69,10 +83,29 @@ final class ActionObserver {
         String printed = tracked.lastOutput();
         String reason = answer.reason() + "; all of its processes have ended"
                 + (printed.isEmpty() ? "" : ", and printed last: " + printed);
+        // once the service has run, the core knows whether it does so by its processes
+        boolean waits = request.facts().ownership().lastOwner().isEmpty() && tracked.mayHaveLeftAClient();
         return new Result(
                 KitCall.Answer.of(Outcome.FAILED, reason),
-                Optional.of(new Observation(
-                        Observation.Processes.ENDED_EARLY, seen.hasReleaseSteps(), seen.check(), seen.whenStopped())));
+                Optional.of(
+                        waits
+                                ? seen
+                                : new Observation(
+                                        Observation.Processes.ENDED_EARLY,
+                                        seen.hasReleaseSteps(),
+                                        seen.check(),
+                                        seen.whenStopped(),
+                                        seen.hasNothingToRelease())));
+    }
+
+    /** On any other node, the answer of a check may be about the owner. */
+    private boolean isOwner() {
+        return request.facts().ownership().owner().equals(Optional.of(resources.node()));
+    }
+
+    private boolean isUndecided(Check declared) {
+        return request.facts().check().policy() == CheckFacts.Policy.AUTO
+                && (declared == Check.UNDECLARED || declared == Check.PROMISED);
     }
 
     private boolean isRegularCheck() {

@@ -14,7 +14,6 @@ import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.LocalCheck;
 import io.genericark.kithost.child.JarProcesses;
 import io.genericark.kithost.child.RemainingProcesses;
-import io.genericark.process.ProcessMarker;
 import io.genericark.process.Uninterruptibly;
 import java.time.Duration;
 import java.util.Arrays;
@@ -42,7 +41,7 @@ final class ActionRun {
     private final ActionRequest request;
     private final ActionContext context;
     private final TrackedResources resources;
-    private volatile RemainingProcesses leftovers = RemainingProcesses.NONE;
+    private volatile RemainingProcesses.Result leftovers = RemainingProcesses.Result.NONE;
     private volatile @Nullable RecoveryKit called;
     private volatile Optional<Observation> observation = Optional.empty();
     private volatile @Nullable Thread thread;
@@ -170,7 +169,10 @@ final class ActionRun {
             return beforeTheKit(whenThrown(e));
         }
         try {
-            return context.isStart() ? start(catalogue, kit) : act(kit);
+            if (context.isStart()) {
+                return start(catalogue, kit);
+            }
+            return isRemove() ? remove(catalogue, kit) : act(kit);
         } catch (Throwable e) {
             logCallStack(e);
             return whenThrown(e);
@@ -187,11 +189,39 @@ final class ActionRun {
                 context.leftProcess(List.of());
             }
         }
-        return isRemoved(answer) ? withoutLeftovers(answer) : answer;
+        return answer;
+    }
+
+    private KitCall.Answer remove(Catalogue catalogue, RecoveryKit kit) throws KitException, InterruptedException {
+        var remaining = MarkedContext.nodeMark().map(node -> new RemainingProcesses(node, context.tag()));
+        context.clearReportedFailure();
+        KitCall.Answer answer = act(kit);
+        Optional<String> failure = context.reportedFailure();
+        if (answer.outcome() == Outcome.OK && failure.isPresent()) {
+            answer = afterFailedRemove(catalogue, kit, failure.get());
+        }
+        return answer.outcome() == Outcome.OK && remaining.isPresent()
+                ? withoutLeftovers(answer, remaining.get())
+                : answer;
+    }
+
+    /** Many programs fail to stop what has crashed. If ark cannot see the service itself, only the check can tell that from a failed stop. */
+    private KitCall.Answer afterFailedRemove(Catalogue catalogue, RecoveryKit kit, String failure)
+            throws InterruptedException {
+        Duration timeout = StartCheck.timeoutOfCheck(kit, request, context);
+        if (timeout.isPositive() && resources.isSeenOnlyByItsCheck(kit, request)) {
+            ActionContext asked = context.forCheck(timeout);
+            if (check(catalogue, kit, asked).outcome() == Outcome.FAILED && asked.hasFoundNoService()) {
+                context.warn(failure + ", but quickCheck finds the service stopped. Next: make remove of kit "
+                        + request.kit() + " succeed if the service is already stopped");
+                return KitCall.Answer.of(Outcome.OK, "");
+            }
+        }
+        return KitCall.Answer.of(Outcome.BROKEN, failure);
     }
 
     private KitCall.Answer start(Catalogue catalogue, RecoveryKit kit) throws KitException, InterruptedException {
-        var check = new StartCheck(kit, request, context, timeout -> check(catalogue, kit, timeout));
+        var check = new StartCheck(kit, request, context, timeout -> check(catalogue, kit, context.forCheck(timeout)));
         if (request.action() == KitAction.RESTORE) {
             check.beforeRestore(
                     resources.of(request), resources.declaredBy(kit, request), () -> resources.version(request));
@@ -213,8 +243,8 @@ final class ActionRun {
     }
 
     /** Runs the kit's check within this action: without an epoch, and with its own thread, timeout and processes. */
-    private KitCall.Answer check(Catalogue catalogue, RecoveryKit kit, Duration timeout) throws InterruptedException {
-        var check = new ActionRun(context.forCheck(timeout), resources);
+    private KitCall.Answer check(Catalogue catalogue, RecoveryKit kit, ActionContext own) throws InterruptedException {
+        var check = new ActionRun(own, resources);
         var answer = new AtomicReference<>(KitCall.Answer.of(Outcome.UNKNOWN, "quickCheck did not end"));
         check.context.startClock();
         Thread checking = Thread.ofPlatform()
@@ -224,7 +254,7 @@ final class ActionRun {
         check.thread = checking;
         checking.start();
         try {
-            if (!checking.join(timeout)) {
+            if (!checking.join(own.timeout())) {
                 check.stop(Outcome.TIMED_OUT);
                 checking.join();
             }
@@ -250,8 +280,11 @@ final class ActionRun {
     }
 
     private boolean isRemoved(KitCall.Answer answer) {
-        return (request.action() == KitAction.REMOVE || request.action() == KitAction.UNFOLLOW)
-                && answer.outcome() == Outcome.OK;
+        return isRemove() && answer.outcome() == Outcome.OK;
+    }
+
+    private boolean isRemove() {
+        return request.action() == KitAction.REMOVE || request.action() == KitAction.UNFOLLOW;
     }
 
     /** A failure before the kit is called has started nothing, so there is nothing to remove. */
@@ -264,12 +297,9 @@ final class ActionRun {
     }
 
     /** After a successful remove, stops whatever of the resource still runs on this node. */
-    private KitCall.Answer withoutLeftovers(KitCall.Answer answer) throws InterruptedException {
-        Optional<ProcessMarker> node = MarkedContext.nodeMark();
-        if (node.isEmpty()) {
-            return answer;
-        }
-        leftovers = RemainingProcesses.end(node.get(), context.tag(), timeForLeftovers());
+    private KitCall.Answer withoutLeftovers(KitCall.Answer answer, RemainingProcesses remaining)
+            throws InterruptedException {
+        leftovers = remaining.end(timeForLeftovers());
         if (!leftovers.left().isEmpty()) {
             return KitCall.Answer.of(
                     Outcome.BROKEN,
@@ -278,9 +308,9 @@ final class ActionRun {
         }
         if (!leftovers.ended().isEmpty()) {
             context.warn("remove reported success but left " + String.join(", ", leftovers.ended())
-                    + " running until its timeout, so ark ended it with SIG" + leftovers.signal()
+                    + " running, so ark ended it with SIG" + leftovers.signal()
                     + ". Next: make remove of kit " + request.kit()
-                    + " stop everything that its restore starts, or raise the policy remove-timeout");
+                    + " stop everything that its restore starts, and wait until it has ended");
         }
         return answer;
     }

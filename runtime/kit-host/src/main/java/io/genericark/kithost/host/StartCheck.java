@@ -4,6 +4,7 @@ import io.genericark.api.KitContext;
 import io.genericark.api.Ownership;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.ActionRequest;
+import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.Observation.Answer;
 import io.genericark.kitclient.protocol.Observation.Check;
 import io.genericark.kitclient.protocol.Outcome;
@@ -21,6 +22,8 @@ import java.util.function.Supplier;
  *
  * <pre>
  * before the first start          the check must notice the stopped service; otherwise a warning
+ * before a switchover's start     the same, if no owner has had an answer yet
+ * before a takeover               shows whether the lost owner can tell its own copy from this one
  * the action returned a failure   it has failed, unless the check finds the service running; then a warning
  * </pre>
  *
@@ -52,35 +55,65 @@ final class StartCheck {
         this.checker = checker;
     }
 
-    /** Asks a check on which nobody has decided. A move does not wait for that, and outside of a cluster no other node takes over. */
+    /** Asks the check while the service is still stopped, if the cluster needs that answer. Outside of a cluster no other node takes over. */
     void beforeRestore(TrackedResource tracked, Check declared, Supplier<String> version) throws InterruptedException {
         Ownership ownership = ctx.ownership();
-        if (ownership.owner().isEmpty()
-                || ownership.cause() != Ownership.Cause.START
-                || request.facts().isCheckDecided()
-                || (declared != Check.UNDECLARED && declared != Check.PROMISED)
-                || (ownership.lastOwner().isPresent()
-                        ? tracked.hasAnswered(version.get())
-                        : tracked.hasNoticedAStop())) {
+        CheckFacts known = request.facts().check();
+        if (ownership.owner().isEmpty()) {
             return;
+        } else if (known.mayRunOnLostOwner() && known.whenStopped() != Answer.UNANSWERED) {
+            askAtTakeover(tracked, version);
+        } else if (known.policy() == CheckFacts.Policy.AUTO
+                && (declared == Check.UNDECLARED || declared == Check.PROMISED)
+                && needsAnswer(tracked, version)) {
+            askForProof(tracked, declared, version);
         }
+    }
+
+    private boolean needsAnswer(TrackedResource tracked, Supplier<String> version) {
+        Ownership ownership = ctx.ownership();
+        return switch (ownership.cause()) {
+            case START ->
+                !(ownership.lastOwner().isPresent() ? tracked.hasAnswered(version.get()) : tracked.hasNoticedAStop());
+            case SWITCHOVER -> tracked.whenStopped() == Answer.NOT_ASKED;
+            case FAILOVER, RESTART -> false;
+        };
+    }
+
+    /** A check that is healthy here, too, sees something that the nodes share. The lost owner must then not remove what it finds. */
+    private void askAtTakeover(TrackedResource tracked, Supplier<String> version) throws InterruptedException {
+        KitCall.Answer seen = check(SLOW);
+        if (isRunning(seen)) {
+            tracked.answeredWhenStopped(Answer.HEALTHY, version.get());
+        } else {
+            tracked.answeredWhenStopped(
+                    seen.outcome() == Outcome.FAILED ? Answer.FAILED : Answer.UNANSWERED, version.get());
+        }
+    }
+
+    private void askForProof(TrackedResource tracked, Check declared, Supplier<String> version)
+            throws InterruptedException {
+        boolean isMove = ctx.ownership().cause() != Ownership.Cause.START;
         Duration before = ctx.timeLeft();
-        KitCall.Answer seen = check(before.dividedBy(4));
+        KitCall.Answer seen = check(isMove ? SLOW : before.dividedBy(4));
+        if (isMove && seen.outcome() != Outcome.FAILED && !isRunning(seen)) {
+            return; // clients are waiting, so the check may not have had enough time
+        }
         if (tracked.observation(declared).check() != declared) {
             return; // it has asked AWS, and so says nothing about this node
         }
         if (seen.outcome() == Outcome.FAILED || seen.outcome() == Outcome.UNANSWERED) {
-            tracked.answeredBeforeStart(
+            tracked.answeredWhenStopped(
                     seen.outcome() == Outcome.FAILED ? Answer.FAILED : Answer.UNANSWERED, version.get());
             wasSlow = before.minus(ctx.timeLeft()).compareTo(SLOW) > 0;
         } else if (isRunning(seen)) {
             ranBefore = true;
-            tracked.answeredBeforeStart(Answer.HEALTHY, version.get());
+            tracked.answeredWhenStopped(Answer.HEALTHY, version.get());
             warn(
                     "said healthy before the service was started",
                     "it ran outside of the cluster, or the check cannot notice a dead service, or the check starts it");
         } else if (seen.outcome() == Outcome.UNKNOWN && declared == Check.UNDECLARED) {
-            tracked.answeredBeforeStart(Answer.UNKNOWN, version.get());
+            tracked.answeredWhenStopped(Answer.UNKNOWN, version.get());
             warn(
                     "cannot notice a dead service",
                     "for the stopped service its result was unknown (" + seen.reason() + ")");
@@ -113,13 +146,17 @@ final class StartCheck {
     }
 
     private KitCall.Answer check(Duration longest) throws InterruptedException {
-        Duration timeout = Collections.min(List.of(
-                longest,
-                request.facts().timeouts().orElse(kit.descriptor().timeouts()).quickCheck(),
-                ctx.timeLeft().minus(RESERVE)));
+        Duration timeout = Collections.min(List.of(longest, timeoutOfCheck(kit, request, ctx)));
         return timeout.toMillis() > 0
                 ? checker.check(timeout)
                 : KitCall.Answer.of(Outcome.UNKNOWN, request.action().word() + " has left no time for it");
+    }
+
+    /** The time for a check within another action; less than a millisecond if that has none left. */
+    static Duration timeoutOfCheck(RecoveryKit kit, ActionRequest request, KitContext ctx) {
+        return Collections.min(List.of(
+                request.facts().timeouts().orElse(kit.descriptor().timeouts()).quickCheck(),
+                ctx.timeLeft().minus(RESERVE)));
     }
 
     private static boolean isRunning(KitCall.Answer seen) {

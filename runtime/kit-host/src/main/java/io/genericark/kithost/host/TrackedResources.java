@@ -4,7 +4,9 @@ import io.genericark.api.Ability;
 import io.genericark.api.KitException;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.ActionRequest;
+import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.HostSettings;
+import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Observation.Check;
 import io.genericark.kithost.calls.LocalCheck;
 import io.genericark.kithost.script.InstalledKit;
@@ -44,6 +46,10 @@ final class TrackedResources {
         return stoppedProcesses;
     }
 
+    String node() {
+        return settings.node();
+    }
+
     TrackedResource of(ActionRequest request) {
         String kit = Catalogue.bare(request.kit());
         TrackedResource known = tracked.get(request.tag());
@@ -78,6 +84,19 @@ final class TrackedResources {
             return Check.PROMISED;
         }
         return catalogue.mayStayHealthy(kit) ? Check.PRESUMED_OFF : Check.UNDECLARED;
+    }
+
+    /** Whether the check may be asked about a stop, and ark knows neither a process nor a release step of the resource. */
+    boolean isSeenOnlyByItsCheck(RecoveryKit kit, ActionRequest request) {
+        if (!ActionObserver.observes(request)) {
+            return false;
+        }
+        Observation seen = of(request).observation(declaredBy(kit, request));
+        return seen.processes() == Observation.Processes.NONE
+                && !seen.hasReleaseSteps()
+                && seen.whenStopped() != Observation.Answer.HEALTHY
+                && request.facts().check().policy() != CheckFacts.Policy.OFF
+                && Set.of(Check.DECLARED_ON, Check.PROMISED, Check.UNDECLARED).contains(seen.check());
     }
 
     /** Differs for each version of a script or jar; empty for other kits, and while the kit cannot be read. */

@@ -24,6 +24,7 @@ import io.genericark.kithost.child.ExecRequest;
 import io.genericark.kithost.child.ScriptFault;
 import io.genericark.kithost.lifekeeper.LifeKeeperCommands;
 import io.genericark.kithost.lifekeeper.LifeKeeperPaths;
+import io.genericark.kithost.script.ScriptDescription.ReleaseStep;
 import io.genericark.process.FileAccess;
 import io.genericark.process.Platform;
 import io.genericark.process.Processes;
@@ -77,6 +78,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     private final Verbs verbs;
     private final boolean isEmptyFile;
     private final MainProcesses mainProcesses = new MainProcesses();
+    private final ReleaseStep releaseStep;
 
     private ExecutableKit(
             KitDescriptor descriptor,
@@ -85,13 +87,14 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
             Form form,
             Verbs verbs,
             Children children,
-            boolean remote) {
+            Config config) {
         super(
                 descriptor,
                 abilities,
                 form == Form.DIRECTORY ? location : location.resolveSibling("."),
                 children,
-                remote);
+                ScriptDescription.remote(config));
+        this.releaseStep = ScriptDescription.releaseStep(config);
         this.form = form;
         this.verbs = verbs;
         this.location = location;
@@ -124,7 +127,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
                 Form.DIRECTORY,
                 Verbs.NONE,
                 children,
-                ScriptDescription.remote(config));
+                config);
     }
 
     /** Whether a file is such a kit by itself: it is executable, and has no extension or that of a shell script. */
@@ -163,7 +166,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
                 Form.ONE_FILE,
                 verbs,
                 children,
-                ScriptDescription.remote(config));
+                config);
     }
 
     /** The {@code status} of an init script also finds a copy that was started on a standby, unless it says that of any node. */
@@ -211,9 +214,14 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         }
     }
 
-    /** A LifeKeeper script has no description, and gets its parameters in one string. */
+    /** A LifeKeeper script has no description, and gets its parameters in one string. It keeps that if it only declares how it stops. */
     private static Config withInfo(Path file) {
-        return Files.exists(file) ? config(file) : INFO;
+        Config config = config(file);
+        boolean isBare = config.hasPath("releaseStep")
+                && config.withoutPath("releaseStep")
+                        .withoutPath("checkAfterRemove")
+                        .isEmpty();
+        return !Files.exists(file) || isBare ? config.withFallback(INFO) : config;
     }
 
     private static boolean has(Path directory, String name) {
@@ -259,7 +267,12 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         Path step = FILES.program(location, "letgo");
         if (FILES.isExecutable(step)) {
             ctx.letGo(LetGoStep.of(step.toString(), "-t", ctx.tag(), "-i", ctx.id()));
-        } else if (hasStatus(verbs) && !Platform.isWindows() && ctx instanceof HostContext host) {
+        } else if (releaseStep == ReleaseStep.REMOVE && !hasStatus(verbs) && ctx instanceof HostContext host) {
+            ctx.letGo(RemoveAsReleaseStep.of(argv(KitAction.REMOVE, ctx), host));
+        } else if (releaseStep != ReleaseStep.NONE
+                && hasStatus(verbs)
+                && !Platform.isWindows()
+                && ctx instanceof HostContext host) {
             ctx.letGo(InitScriptRelease.step(
                     location, host)); // without a status, a stop that fails could never be cleared
         }
@@ -403,6 +416,9 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
                 && mainProcesses.areIntact(ctx.tag())) {
             return Health.unknown(
                     describe(action, result) + ", but the service's processes run. " + adviceOnExitCode3());
+        }
+        if (result.exitCode() == NOT_RUNNING) {
+            foundNoService(ctx);
         }
         return result.succeeded() ? healthy(result) : Health.failed(describe(action, result));
     }

@@ -100,6 +100,11 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
                     "python is for files in Python, and is read before the file runs; write exactly"
                             + " 'python': 'system' in the kit's own file, or delete it");
         }
+        if (ScriptDescription.releaseStep(config) == ScriptDescription.ReleaseStep.REMOVE) {
+            throw new IllegalArgumentException(
+                    "releaseStep cannot be remove here, because the guard runs only programs."
+                            + " Next: delete it, and give ctx.letGo the stop command in restore");
+        }
         return Optional.of(new FunctionKit(
                 file,
                 directory,
@@ -185,11 +190,22 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
     Health health(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
         HostFunctions host = new HostFunctions(ctx, processes, needs);
         try {
-            return ReturnedValues.health(call(action, ctx, processes, host), host.history());
+            JsonNode value = call(action, ctx, processes, host);
+            if (host.history()
+                    .lastProgram()
+                    .filter(last -> last.path("exitCode").asInt() == NOT_RUNNING)
+                    .isPresent()) {
+                foundNoService(ctx);
+            }
+            return ReturnedValues.health(value, host.history());
         } catch (KitException e) {
-            return ScriptError.health(e)
+            Health health = ScriptError.health(e)
                     .filter(_ -> isCheckLocal() && !host.hasAskedElsewhere())
                     .orElseThrow(() -> e);
+            if (health instanceof Health.Failed) { // the connection was refused
+                foundNoService(ctx);
+            }
+            return health;
         }
     }
 

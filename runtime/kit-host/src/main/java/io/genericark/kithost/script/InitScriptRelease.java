@@ -21,6 +21,8 @@ final class InitScriptRelease {
             cd "${ARK_SCRIPT%/*}/" || exit
             "$ARK_SCRIPT" stop && exit 0
             code=$?
+            # its status succeeds for a stopped service too, and the guard has killed its processes
+            [ ! -e "$0.blind" ] || exit 0
             "$ARK_SCRIPT" status
             status=$?
             # 0 is running, 4 is unknown, and from 126 on the script did not run to its end
@@ -31,15 +33,16 @@ final class InitScriptRelease {
 
     /** Writes the step, which runs the script with the variables that identify the resource. */
     static LetGoStep step(Path script, HostContext ctx) {
+        return withVariables(script, ctx).lines(STOP).write(ctx.releaseScripts(), ctx.tag());
+    }
+
+    /** The beginning of a release script, which exports the resource's variables, and {@code script} as {@code ARK_SCRIPT}. */
+    static ReleaseScript withVariables(Path script, HostContext ctx) {
         Map<String, Path> secrets = new HashMap<>();
         MarkedContext.secretParameters(ctx).forEach((name, file) -> secrets.put(ActionProcesses.variable(name), file));
         Map<String, String> environment = environment(script, ctx);
         environment.keySet().removeAll(secrets.keySet());
-        return new ReleaseScript()
-                .environment(environment)
-                .secrets(secrets)
-                .lines(STOP)
-                .write(ctx.releaseScripts(), ctx.tag());
+        return new ReleaseScript().environment(environment).secrets(secrets);
     }
 
     private static Map<String, String> environment(Path script, KitContext ctx) {

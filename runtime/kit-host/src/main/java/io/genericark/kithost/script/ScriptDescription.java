@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * needs    = [exec, network]
  * remote   = false
  * checkAfterRemove = true
+ * releaseStep = remove
  * python   = system
  * synchronous = true
  * address  = false
@@ -56,6 +57,7 @@ final class ScriptDescription {
             "synchronous",
             "python",
             "checkAfterRemove",
+            "releaseStep",
             "address",
             "standalonePreflight");
     private static final Set<String> TIMEOUTS = Set.of("restore", "remove", "quickCheck", "recover", "release");
@@ -71,6 +73,15 @@ final class ScriptDescription {
 
     /** The flag, and its value, by which a script declares an ability that has no action. */
     private record Declaration(String key, boolean value, Ability ability) {}
+
+    /** The value of the key {@code releaseStep}. */
+    enum ReleaseStep {
+        UNDECLARED,
+        /** The guard runs the kit's own remove. */
+        REMOVE,
+        /** Nothing has to end on a node that fails. */
+        NONE
+    }
 
     private ScriptDescription() {}
 
@@ -138,10 +149,31 @@ final class ScriptDescription {
                     abilities.add(each.ability());
                 }
             }
+            if (releaseStep(config) == ReleaseStep.NONE) {
+                abilities.add(Ability.NOTHING_TO_RELEASE);
+            }
             return abilities;
         } catch (ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    /**
+     * Returns what the kit declares as its release step.
+     *
+     * @throws IllegalArgumentException when the value is unknown
+     */
+    static ReleaseStep releaseStep(Config config) {
+        if (!config.hasPath("releaseStep")) {
+            return ReleaseStep.UNDECLARED;
+        }
+        return switch (String.valueOf(config.getAnyRef("releaseStep"))) {
+            case "remove" -> ReleaseStep.REMOVE;
+            case "none" -> ReleaseStep.NONE;
+            case String other ->
+                throw new IllegalArgumentException(
+                        where(config) + "releaseStep '" + other + "' is unknown; use remove or none");
+        };
     }
 
     private static ActionTimeouts timeouts(Config config) {

@@ -44,6 +44,9 @@ abstract class ScriptKit
                 MovePreparation,
                 LocalCheck {
 
+    /** The exit code by which init scripts and {@code systemctl} report a stopped service. */
+    static final int NOT_RUNNING = 3;
+
     private final KitDescriptor descriptor;
     private final Set<Ability> abilities;
     private final Path directory;
@@ -84,15 +87,22 @@ abstract class ScriptKit
     void requireStartable(KitAction action, KitContext ctx) throws KitException {}
 
     /**
-     * Fails an action that has not thrown its failure. The kit's check may overrule that for a start, because such a kit often means no
-     * failure: its program has found the service running.
+     * Fails an action that has not thrown its failure. The kit's check may overrule that, because such a kit often means no
+     * failure: its program has found the service already running, or already stopped.
      */
     final void reportFailure(KitAction action, KitContext ctx, String reason) throws KitException {
-        boolean isChecked = action == KitAction.RESTORE || action == KitAction.RECOVER;
+        boolean isChecked = action == KitAction.RESTORE || action == KitAction.RECOVER || action == KitAction.REMOVE;
         if (!isChecked || !abilities.contains(Ability.QUICK_CHECK) || !(ctx instanceof HostContext host)) {
             throw new KitException(KitException.Kind.BROKEN, reason, "", "");
         }
         host.reportFailure(reason);
+    }
+
+    /** Notes that a check has found the service stopped, and not just sick. */
+    static void foundNoService(KitContext ctx) {
+        if (ctx instanceof HostContext host) {
+            host.foundNoService();
+        }
     }
 
     /** Registers the release step, before anything is put in service. */

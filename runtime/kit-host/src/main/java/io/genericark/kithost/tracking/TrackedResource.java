@@ -7,13 +7,13 @@ import io.genericark.kitclient.protocol.Observation.Answer;
 import io.genericark.kitclient.protocol.Observation.Check;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.secrets.Masking;
+import io.genericark.kithost.adapter.ReleaseScript;
 import io.genericark.process.FileAccess;
-import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
-import io.genericark.process.ProcessTable;
 import io.genericark.release.Release;
 import io.genericark.release.ReleaseFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,32 +27,47 @@ import org.slf4j.LoggerFactory;
  */
 public final class TrackedResource {
     private static final Logger LOG = LoggerFactory.getLogger(TrackedResource.class);
-    private static final int MOST_PROCESSES = 16;
+
+    /** How long a service may take to come up after the client that has asked for it has ended, as in {@code docker start web &}. */
+    private static final Duration AFTER_A_CLIENT = Duration.ofSeconds(15);
+
+    private enum Stop {
+        NOT_BEGUN,
+        REMOVE_FAILED,
+        REMOVED
+    }
 
     private final String tag;
     private final Path file;
+    private final Path blindCheckFlag;
     private final ReleaseFiles steps;
     private TrackingRecord record;
 
-    /** Those of the last search. While one of them runs, a check saves the next search. */
-    private List<ProcessHandle> known = List.of();
+    private final RootProcesses main;
 
     private long processesChangedNanos = System.nanoTime();
     private boolean hadProcessesBeforeCheck;
+    private boolean hasSpawned;
+    private boolean wasHealthy;
+    private Stop stop = Stop.NOT_BEGUN;
     private ServiceOutput output = new ServiceOutput();
     private Masking secretsOfStart = new Masking();
 
     /** Reads what was observed earlier. */
     public TrackedResource(HostSettings settings, String tag, String kit) {
         this.tag = tag;
-        this.file = settings.adapters().state().resolve("tracking").resolve(FileAccess.CURRENT.nameFor(tag) + ".txt");
+        Path state = settings.adapters().state();
+        String name = FileAccess.CURRENT.nameFor(tag);
+        this.file = state.resolve("tracking").resolve(name + ".txt");
+        this.main = new RootProcesses(MarkedContext.onThisNode(new ProcessMarker(Release.TAG, tag)));
+        this.blindCheckFlag = ReleaseScript.blindCheckFlag(settings.adapters().releaseScripts(), tag);
         this.steps = new ReleaseFiles(settings.releaseDir());
-        this.record = read(file, kit);
+        this.record = read(file, state.resolve("checks").resolve(name + ".check"), kit);
     }
 
-    private static TrackingRecord read(Path file, String kit) {
+    private static TrackingRecord read(Path file, Path earlierAnswer, String kit) {
         try {
-            return TrackingRecord.read(file, kit);
+            return TrackingRecord.read(file, kit).withAnswerIn(earlierAnswer);
         } catch (IOException e) {
             LOG.warn("cannot read what was observed earlier, so the resource is observed anew: {}", e.toString());
             return TrackingRecord.empty(kit);
@@ -67,20 +82,24 @@ public final class TrackedResource {
 
     public void beforeRestore() {
         output = new ServiceOutput();
+        hasSpawned = false;
+        wasHealthy = false;
+        stop = Stop.NOT_BEGUN;
         record(record.restoring());
     }
 
     /** A restore or recover has started a process that it did not wait for, which writes to these files. */
     public synchronized void started(List<Path> outputFiles) {
         outputFiles.forEach(output::add);
+        hasSpawned |= !outputFiles.isEmpty();
         record(record.with(ProcessHistory.STARTED));
     }
 
     /** @param secrets those that the action has used, and that its processes may print */
     public void afterStart(Masking secrets) {
         secretsOfStart = secrets;
-        if (search()) {
-            known.forEach(process -> output.addOf(process.pid()));
+        if (main.search()) {
+            main.known().forEach(process -> output.addOf(process.pid()));
             record(record.with(ProcessHistory.STARTED));
         }
     }
@@ -94,28 +113,33 @@ public final class TrackedResource {
 
     /** Looks before the check, so that a service which dies during the check is not taken for one that runs without its processes. */
     public void beforeCheck() {
-        boolean isStillServing = record.processes() == ProcessHistory.SERVING && isAnyKnownAlive();
-        if (isStillServing || !record.processes().mayHaveAny()) {
-            hadProcessesBeforeCheck = isStillServing;
+        if (!record.processes().mayHaveAny()) {
+            hadProcessesBeforeCheck = false;
             return;
         }
-        List<ProcessHandle> before = known;
-        hadProcessesBeforeCheck = search();
-        if (!hadProcessesBeforeCheck && before.stream().anyMatch(TrackedResource::isAlive)) {
+        List<ProcessHandle> before = main.known();
+        hadProcessesBeforeCheck = record.processes() == ProcessHistory.SERVING ? main.follow() : main.search();
+        if (!hadProcessesBeforeCheck && before.stream().anyMatch(RootProcesses::isAlive)) {
             record(record.with(ProcessHistory.NONE)); // it has overwritten its mark, so the guard would not find it
         }
     }
 
     public void afterCheck(Outcome outcome) {
-        if (outcome == Outcome.HEALTHY || outcome == Outcome.DRIFTED) {
+        wasHealthy = isHealthy(outcome);
+        stop = Stop.NOT_BEGUN;
+        if (wasHealthy) {
             record(
                     hadProcessesBeforeCheck
                             ? record.with(ProcessHistory.SERVING)
                             : record.healthyWithoutProcesses(
-                                    Duration.ofNanos(System.nanoTime() - processesChangedNanos)));
+                                    main.hasOrphans() ? Duration.ZERO : sinceProcessesChanged()));
         } else if (outcome == Outcome.FAILED && record.whenStopped() == Answer.UNKNOWN) {
             record(record.answered(Answer.FAILED, record.version()));
         }
+    }
+
+    private static boolean isHealthy(Outcome outcome) {
+        return outcome == Outcome.HEALTHY || outcome == Outcome.DRIFTED;
     }
 
     /** A check has asked AWS, so it may say healthy wherever the service is. */
@@ -133,8 +157,19 @@ public final class TrackedResource {
         return record.whenStopped() == Answer.FAILED || record.whenStopped() == Answer.UNANSWERED;
     }
 
-    public void answeredBeforeStart(Answer answer, String version) {
+    public Answer whenStopped() {
+        return record.whenStopped();
+    }
+
+    public void answeredWhenStopped(Answer answer, String version) {
         record(record.answered(answer, version));
+    }
+
+    /** Takes over the last owner's answer, unless this node has its own. */
+    public void inherit(Answer theirs) {
+        if (record.whenStopped() == Answer.NOT_ASKED && theirs != Answer.UNKNOWN) {
+            record(record.answered(theirs, ""));
+        }
     }
 
     /** An edit may have repaired a check that could not tell. One that said healthy stays out of use until it is asked again. */
@@ -147,10 +182,27 @@ public final class TrackedResource {
     // ---- stops ----------------------------------------------------------------------------------------------------
 
     public void beforeRemove() {
-        if (record.processes() == ProcessHistory.UNRECORDED && search()) {
+        if (record.processes() == ProcessHistory.UNRECORDED && main.search()) {
             record(record.with(ProcessHistory.SERVING));
         }
         lookForSteps();
+    }
+
+    public void afterRemove(Outcome outcome) {
+        stop = outcome == Outcome.OK ? Stop.REMOVED : Stop.REMOVE_FAILED;
+    }
+
+    /** Learns from the check around a remove. A check that had failed before the remove has noticed nothing by failing again. */
+    public void afterProbe(Outcome outcome, Supplier<String> version) {
+        if (stop == Stop.NOT_BEGUN) {
+            wasHealthy = isHealthy(outcome);
+        } else if (hasNoticedAStop()) {
+            return;
+        } else if (outcome == Outcome.FAILED && wasHealthy) {
+            answeredWhenStopped(Answer.FAILED, version.get());
+        } else if (isHealthy(outcome) && stop == Stop.REMOVED) {
+            answeredWhenStopped(Answer.HEALTHY, version.get());
+        }
     }
 
     // ---- the result -----------------------------------------------------------------------------------------------
@@ -176,6 +228,15 @@ public final class TrackedResource {
                 && (!record.hadSteps() || declared == Check.PROMISED);
     }
 
+    /** Whether the processes of a recent start may have been clients of another program. What a kit spawns is the service itself. */
+    public boolean mayHaveLeftAClient() {
+        return !hasSpawned && sinceProcessesChanged().compareTo(AFTER_A_CLIENT) < 0;
+    }
+
+    private Duration sinceProcessesChanged() {
+        return Duration.ofNanos(System.nanoTime() - processesChangedNanos);
+    }
+
     private Observation.Processes processes() {
         return switch (record.processes()) {
             case UNRECORDED, NONE -> Observation.Processes.NONE;
@@ -195,23 +256,6 @@ public final class TrackedResource {
         }
     }
 
-    private boolean search() {
-        known = MarkedProcesses.roots(MarkedContext.onThisNode(new ProcessMarker(Release.TAG, tag))).stream()
-                .limit(MOST_PROCESSES)
-                .flatMap(pid -> ProcessHandle.of(pid).stream())
-                .toList();
-        return !known.isEmpty();
-    }
-
-    private boolean isAnyKnownAlive() {
-        return known.stream().anyMatch(TrackedResource::isAlive);
-    }
-
-    /** The handle notices a process id that was used again, and the table a zombie. */
-    private static boolean isAlive(ProcessHandle process) {
-        return process.isAlive() && ProcessTable.read(process.pid()).isPresent();
-    }
-
     private void record(TrackingRecord next) {
         if (next.equals(record)) {
             return;
@@ -222,6 +266,12 @@ public final class TrackedResource {
         record = next;
         try {
             next.write(file);
+            if (next.hadSteps() && next.whenStopped() == Answer.HEALTHY && next.processes() == ProcessHistory.SERVING) {
+                Files.createDirectories(blindCheckFlag.resolveSibling(""));
+                Files.writeString(blindCheckFlag, "");
+            } else {
+                Files.deleteIfExists(blindCheckFlag);
+            }
         } catch (IOException e) {
             LOG.warn("cannot save what was observed about {}, so a restart forgets it: {}", tag, e.toString());
         }

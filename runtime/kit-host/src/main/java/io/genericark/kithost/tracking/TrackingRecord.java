@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The observations that outlast restarts of the kit-host and the node, as a file with one value on each line. Without its file a resource
@@ -16,7 +17,7 @@ import java.util.List;
  * @param hadSteps whether it has had release steps since its last restore; the guard discards those that have succeeded
  * @param servesWithoutProcesses whether it has ever been healthy after all of its processes had ended
  * @param asksElsewhere whether a check has asked AWS since its last restore
- * @param whenStopped what the check answered before the first start
+ * @param whenStopped what the check has answered while the resource was stopped
  * @param version of the kit that gave this answer
  */
 record TrackingRecord(
@@ -57,6 +58,19 @@ record TrackingRecord(
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " is damaged: " + e.getMessage(), e);
         }
+    }
+
+    /** Adds the answer that version 0.4.0 kept in a file of its own: the outcome and the kit's name. */
+    TrackingRecord withAnswerIn(Path file) throws IOException {
+        if (whenStopped != Answer.NOT_ASKED || !Files.exists(file)) {
+            return this;
+        }
+        String line = Files.readString(file);
+        return Stream.of(Answer.FAILED, Answer.UNANSWERED)
+                .filter(answer -> line.equals(answer + " " + kit + "\n"))
+                .map(answer -> answered(answer, ""))
+                .findFirst()
+                .orElse(this);
     }
 
     void write(Path file) throws IOException {

@@ -82,7 +82,7 @@ final class CleanupTests {
         }
         fixture.mustNotBeHealthy(
                 "after the guard has stopped it,",
-                "add a release step (a file letgo, or ctx.letGo) for what another program starts, such as a container");
+                "add a release step (releaseStep = remove, a file letgo, or ctx.letGo) for what another program starts, such as a container");
         String took = "in " + report.tookMillis() + " ms, with " + steps.size() + " release steps";
         return report.tookMillis() <= FENCE_MILLIS
                 ? took

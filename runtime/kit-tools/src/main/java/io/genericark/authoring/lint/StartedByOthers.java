@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 final class StartedByOthers {
 
-    private static final Pattern RELEASE_STEP = Pattern.compile("\\b(letGo|let_go)\\b");
+    private static final Pattern RELEASE_STEP = Pattern.compile("\\b(letGo|let_go|releaseStep)\\b");
 
     /** Matches a command that starts a container, written as shell words or as strings in a list. */
     private static final Pattern CONTAINER =
@@ -48,8 +48,8 @@ final class StartedByOthers {
                     number,
                     container.group(1) + " " + container.group(2) + " starts a container, which keeps running when this"
                             + " node loses its lease",
-                    "add a release step (a file letgo, or ctx.letGo) that runs " + container.group(1)
-                            + " rm --force NAME"));
+                    "add releaseStep = remove to a kit of executables, or a release step (a file letgo, or ctx.letGo) that runs "
+                            + container.group(1) + " rm --force NAME"));
         }
         var unit = UNIT.matcher(line);
         if (!unit.find()) {
@@ -63,14 +63,16 @@ final class StartedByOthers {
                         + " starts a unit, which keeps running when this node loses its lease",
                 transientUnit
                         ? "name it with --unit, and add a release step (a file letgo, or ctx.letGo) that stops" + " it"
-                        : "use the kit systemd:UNIT, or add a release step (a file letgo, or ctx.letGo) that"
+                        : "use the kit systemd:UNIT, add releaseStep = remove to a kit of executables, or add a release step (a file letgo, or ctx.letGo) that"
                                 + " stops the unit"));
     }
 
     /** The files of the kit; none when it has the release step {@code letgo}. */
     private static List<Path> files(Path kit) {
         if (!Files.isDirectory(kit)) {
-            return List.of(kit);
+            Path description =
+                    kit.resolveSibling(String.valueOf(kit.getFileName()).replaceFirst("\\.[^.]*$", "") + ".conf");
+            return Files.exists(description) ? List.of(description, kit) : List.of(kit);
         }
         if (Files.exists(kit.resolve("letgo"))) {
             return List.of();

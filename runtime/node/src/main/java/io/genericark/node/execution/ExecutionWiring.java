@@ -2,6 +2,7 @@ package io.genericark.node.execution;
 
 import io.genericark.core.Tag;
 import io.genericark.core.kit.OperatingSystem;
+import io.genericark.core.node.resources.StrayRule;
 import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
@@ -41,7 +42,20 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
         node.problems()
                 .ask(() ->
                         executor.kitHosts().unconfirmedRemoves().problems(node.state(), node.self(), Boottime.nanos()));
+        lookForStrays(node, executor);
         return new ExecutionWiring(executor, reporter);
+    }
+
+    private static void lookForStrays(NodeContext node, NodeExecutor executor) throws IOException {
+        var kitHosts = executor.kitHosts();
+        kitHosts.started().keepIn(node.settings().stateDir().resolve("started"), Thread::startVirtualThread);
+        var strays = new StrayCopies(node.self(), kitHosts.started(), kitHosts::onStray);
+        node.every(StrayCopies.TICK, "strays", () -> {
+            if (executor.leftRunningFrom().isEmpty()) { // otherwise they run on purpose
+                var contact = executor.isGuarded() ? StrayRule.Contact.LEASE : StrayRule.Contact.NONE;
+                node.problems().report("strays", strays.tick(node.state(), contact, Boottime.nanos()));
+            }
+        });
     }
 
     /** The operating system that this node reports. A witness runs no kits, so it reports Linux, which nodes of every version can read. */

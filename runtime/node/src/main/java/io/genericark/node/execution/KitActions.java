@@ -51,7 +51,8 @@ final class KitActions {
                         Tracking.Processes.valueOf(seen.processes().name()),
                         seen.hasReleaseSteps(),
                         Tracking.Check.valueOf(seen.check().name()),
-                        Tracking.Answer.valueOf(seen.whenStopped().name())))
+                        Tracking.Answer.valueOf(seen.whenStopped().name()),
+                        seen.hasNothingToRelease()))
                 .orElse(Tracking.UNKNOWN);
     }
 }

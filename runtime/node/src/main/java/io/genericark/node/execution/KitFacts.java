@@ -12,7 +12,6 @@ import io.genericark.core.replica.Duty;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.Standby;
 import io.genericark.core.resource.Action;
-import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.scheduler.PlannedMoves;
@@ -20,7 +19,9 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeAddress;
+import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
+import io.genericark.kitclient.protocol.Observation;
 import io.genericark.node.common.MemberAddresses;
 import io.genericark.node.common.NodeSettings;
 import java.time.Duration;
@@ -49,9 +50,24 @@ final class KitFacts {
                         : Optional.empty(),
                 replica(settings.self(), state, resource),
                 PlannedMoves.target(state, tag).map(NodeId::value),
-                resource.policy().checkAfterRemove() != CheckAfterRemove.AUTO,
+                check(state, resource),
                 lostNodes(settings, state, resource),
                 Optional.of(timeouts(resource.policy())));
+    }
+
+    private static CheckFacts check(ClusterState state, Resource resource) {
+        var policy = resource.policy().checkAfterRemove();
+        var tracking = state.trackingOf(resource.tag());
+        var placement = state.placementOf(resource.tag());
+        var isLastOwnerLost = Optional.ofNullable(state.lastOwners().get(resource.tag()))
+                .filter(last -> last.ending() == LastOwner.Ending.FAILED
+                        && !last.node().equals(placement.owner())
+                        && !placement.failedOn().containsKey(last.node()))
+                .isPresent();
+        return new CheckFacts(
+                CheckFacts.Policy.valueOf(policy.name()),
+                Observation.Answer.valueOf(tracking.whenStopped().name()),
+                isLastOwnerLost && tracking.mayOutlastRelease() && tracking.findsLocalCopy(policy));
     }
 
     private static ActionTimeouts timeouts(Policy policy) {

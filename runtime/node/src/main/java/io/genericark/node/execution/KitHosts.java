@@ -84,6 +84,8 @@ public final class KitHosts implements FencingAttempts.Host {
             order.parameters(),
             ActionTimeouts.DEFAULT.quickCheck().toMillis()));
 
+    private final StartedResources started = new StartedResources();
+
     private KitHostState state = new Stopped("not started", false);
     private @Nullable StandbyKitHost standby;
     private volatile FromHost.Ready lastKits = FromHost.Ready.NOTHING;
@@ -233,6 +235,7 @@ public final class KitHosts implements FencingAttempts.Host {
     synchronized void end() {
         sender.leaseUntil(0);
         pending.forgetOrders();
+        started.released();
         pending.hostEnded("the kit-host was stopped");
         endStandby("this node released everything");
         if (state instanceof Running running) {
@@ -332,6 +335,10 @@ public final class KitHosts implements FencingAttempts.Host {
         return restarts.problem(self, Boottime.nanos()).stream().toList();
     }
 
+    StartedResources started() {
+        return started;
+    }
+
     UnconfirmedRemoves unconfirmedRemoves() {
         return unconfirmedRemoves;
     }
@@ -396,6 +403,7 @@ public final class KitHosts implements FencingAttempts.Host {
     // ---- orders of the core ---------------------------------------------------------------------------------------
 
     synchronized void start(ActionOrder order) {
+        started.ordered(order);
         pending.add(order, Boottime.nanos());
         if (!(state instanceof Running) && pending.hasChanges()) {
             expediteStart();
@@ -442,6 +450,7 @@ public final class KitHosts implements FencingAttempts.Host {
     }
 
     private synchronized void onFinished(Optional<ActionOrder> order, FromHost.Finished answer) {
+        order.ifPresent(known -> started.finished(known, answer));
         sender.finished(order, answer);
         if (isDispatchScheduled) {
             dispatch();
@@ -456,6 +465,7 @@ public final class KitHosts implements FencingAttempts.Host {
 
     /** Discards the release steps of a resource. Without a kit-host they stay until the next release, which does no harm. */
     synchronized void stopped(Tag tag) {
+        started.stopped(tag);
         current().ifPresent(client -> client.stopped(tag.value()));
     }
 
@@ -496,6 +506,20 @@ public final class KitHosts implements FencingAttempts.Host {
     public synchronized CompletableFuture<FromHost.Finished> inspect(
             String tag, String id, String kit, KitAction action, Map<String, String> parameters, long timeoutMillis) {
         return sender.inspect(state, new Inspection(tag, id, kit, action, parameters, timeoutMillis));
+    }
+
+    /** Checks or removes what this node no longer owns. That needs no lease, and an order of the core that comes later also runs later. */
+    synchronized CompletableFuture<FromHost.Finished> onStray(
+            StartedResources.Started stray, Action action, long timeoutMillis) {
+        return started.isOwned(stray.tag()) || !isLoaded(stray.kit())
+                ? RequestSender.notRunning(state)
+                : inspect(
+                        stray.tag().value(),
+                        stray.id(),
+                        stray.kit(),
+                        KitActions.of(action),
+                        stray.parameters(),
+                        timeoutMillis);
     }
 
     /** Asks a kit to inspect a resource with tracing on. What the kit logs goes to {@code log} instead of the node's log. */

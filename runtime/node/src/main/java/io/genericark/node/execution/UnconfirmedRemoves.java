@@ -7,6 +7,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.kitclient.protocol.FromHost;
@@ -20,7 +21,8 @@ import java.util.function.Function;
 
 /**
  * The resources that have left this node although their last probe could not tell whether they had stopped. Each is a warning in the status
- * until its check fails, so the check is repeated while the resource is elsewhere. Thread-safe; never blocks.
+ * until its check fails, so the check is repeated while the resource is elsewhere. A check that is not trusted and has stayed healthy is not
+ * repeated, because it may start the service; its warning lasts until the check is declared, or the resource returns. Thread-safe; never blocks.
  */
 final class UnconfirmedRemoves {
     static final Duration CHECK_EVERY = Duration.ofSeconds(15);
@@ -40,9 +42,17 @@ final class UnconfirmedRemoves {
         var tracking = KitActions.tracking(answer);
         if (order.action() == Action.PROBE && isUnexpected(answer.outcome(), tracking.whenStopped())) {
             entries.put(order.tag(), new Entry(order, answer.reason(), tracking, now));
+        } else if (order.action() == Action.PROBE && answer.outcome() == Outcome.HEALTHY && staysHealthy(tracking)) {
+            entries.put(order.tag(), new Entry(order, "", tracking, now));
+        } else if (order.action() == Action.REMOVE) {
+            entries.computeIfPresent(order.tag(), (_, entry) -> staysHealthy(entry.tracking()) ? entry : null);
         } else if (order.action() != Action.PREPARE_MOVE) {
             entries.remove(order.tag());
         }
+    }
+
+    private static boolean staysHealthy(Tracking tracking) {
+        return tracking.whenStopped() == Tracking.Answer.HEALTHY && !tracking.isDecided(CheckAfterRemove.AUTO);
     }
 
     private static boolean isUnexpected(Outcome outcome, Tracking.Answer whenStopped) {
@@ -54,15 +64,20 @@ final class UnconfirmedRemoves {
     List<Diagnostic> problems(ClusterState state, NodeId self, long now) {
         entries.values().removeIf(entry -> {
             var resource = state.resources().get(entry.probe().tag());
-            return resource == null
-                    || !entry.tracking().mayProbe(resource.policy().checkAfterRemove());
+            if (resource == null) {
+                return true;
+            }
+            var policy = resource.policy().checkAfterRemove();
+            return staysHealthy(entry.tracking())
+                    ? state.trackingOf(resource.tag()).isDecided(policy)
+                    : !entry.tracking().mayProbe(policy);
         });
         var moved = entries.values().stream()
                 .filter(entry ->
                         !self.equals(state.placementOf(entry.probe().tag()).owner()))
                 .toList();
         moved.stream()
-                .filter(entry -> now - entry.checkedNanos() >= CHECK_EVERY.toNanos())
+                .filter(entry -> !staysHealthy(entry.tracking()) && now - entry.checkedNanos() >= CHECK_EVERY.toNanos())
                 .forEach(entry -> checkAgain(entry, now));
         return moved.stream().map(entry -> diagnostic(entry, self)).toList();
     }
@@ -87,7 +102,9 @@ final class UnconfirmedRemoves {
                         "{} may still run on {}: quickCheck cannot confirm that it has stopped ({})",
                         tag,
                         self,
-                        Message.unstructured(entry.reason())),
+                        staysHealthy(entry.tracking())
+                                ? Message.of("it stays healthy")
+                                : Message.unstructured(entry.reason())),
                 Message.of(
                         "stop it if it runs; if the check cannot tell: ark resource set {} --policy check-after-remove=off",
                         tag)));

@@ -59,7 +59,11 @@ class UnconfirmedRemovesTest {
     }
 
     private static FromHost.Finished answer(Outcome outcome, Observation.Answer whenStopped) {
-        var seen = new Observation(Observation.Processes.NONE, false, Observation.Check.UNDECLARED, whenStopped);
+        return answer(
+                outcome, new Observation(Observation.Processes.NONE, false, Observation.Check.UNDECLARED, whenStopped));
+    }
+
+    static FromHost.Finished answer(Outcome outcome, Observation seen) {
         return new FromHost.Finished(
                 1,
                 outcome,
@@ -109,6 +113,18 @@ class UnconfirmedRemovesTest {
         finish(Action.PROBE, answer(Outcome.UNANSWERED, Observation.Answer.UNANSWERED));
 
         assertThat(problemsAt(0)).isEmpty();
+    }
+
+    @Test
+    void anUntrustedCheckThatStaysHealthyIsAWarningAndIsNotRepeated() {
+        finish(Action.PROBE, answer(Outcome.HEALTHY, Observation.Answer.HEALTHY));
+        finish(Action.REMOVE, answer(Outcome.OK, Observation.Answer.HEALTHY));
+
+        assertThat(problemsAt(DUE)).extracting(Diagnostic::what).containsExactly("the remove of shop is not confirmed");
+        assertThat(checks).isEmpty();
+
+        apply(new Command.SetPolicy(SHOP, Policy.DEFAULT.withCheckAfterRemove(CheckAfterRemove.OFF)));
+        assertThat(problemsAt(DUE)).isEmpty();
     }
 
     @Test

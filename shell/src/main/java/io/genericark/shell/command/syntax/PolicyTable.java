@@ -77,7 +77,7 @@ public final class PolicyTable {
                             """
             How long the kit may take to stop the resource gracefully.
             If `remove` takes longer, the node stops the resource by force. Processes that a successful `remove` leaves
-            running get the rest of this time, and are then killed."""),
+            running get SIGTERM after 2 s, and SIGKILL when this time is over."""),
                     new Row<>(
                             "check-after-remove",
                             PolicyType.oneOf(CheckAfterRemove.class),
@@ -86,7 +86,7 @@ public final class PolicyTable {
                             """
             Whether `quickCheck` confirms that the resource has stopped.
 
-            - `auto`: the kit's `checkAfterRemove` decides. If the kit has none, what the node has observed decides.
+            - `auto`: the kit's `checkAfterRemove` decides. If the kit has none, the check counts once it has noticed a stop.
             - `on`: the resource has not stopped while its check says healthy, so no other node starts it.
             - `off`: the check is never called for a stopped service. Use it if the check stays healthy, as for a route, or
               if the check starts the service.

@@ -1,0 +1,65 @@
+package io.genericark.core.node.resources;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Tracking;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
+import io.genericark.core.state.NodeMode;
+
+/**
+ * Decides what a node does about a resource that it had started, and that its guard may have left running. A remove on a former owner may
+ * delete the route or the record of the new one, so it needs a trusted check that sees only this node. The new owner shows that by asking
+ * the check before its start; where its answer is not known, the check must have been declared. Pure.
+ */
+public final class StrayRule {
+    private StrayRule() {}
+
+    /** What the node does. */
+    public enum Verdict {
+        /** The guard has stopped the resource, or no check could find it. */
+        FORGET,
+        /** The resource may return to this node, an operator is working on it, or the new owner has yet to answer. */
+        WAIT,
+        /** Ask the check, and report a healthy answer. */
+        REPORT,
+        /** Ask the check, and call remove after a healthy answer. */
+        REMOVE
+    }
+
+    /** Whether the node's state of the cluster is current. */
+    public enum Contact {
+        LEASE,
+        NONE
+    }
+
+    /** @param own what this node has observed about the resource */
+    public static Verdict decide(ClusterState state, NodeId self, Contact contact, Resource resource, Tracking own) {
+        var tag = resource.tag();
+        var policy = resource.policy().checkAfterRemove();
+        var theirs = state.trackingOf(tag);
+        var tracking = own.isKnown() ? own.inheriting(theirs) : theirs;
+        if (!tracking.mayOutlastRelease() || !tracking.findsLocalCopy(policy) || theirs.whenStopped() == Tracking.Answer.HEALTHY) {
+            return Verdict.FORGET;
+        }
+        var node = state.nodes().get(self);
+        if (node == null || node.mode() == NodeMode.MAINTENANCE || resource.monitoring() != Monitoring.ON) {
+            return Verdict.WAIT;
+        }
+        var byDeclaration = tracking.isDecided(policy) ? Verdict.REMOVE : Verdict.REPORT;
+        if (contact == Contact.NONE) {
+            return byDeclaration;
+        }
+        var placement = state.placementOf(tag);
+        var last = state.lastOwners().get(tag);
+        if (placement.release().isLeft(tag) || (self.equals(placement.owner()) && resource.wanted())) {
+            return Verdict.WAIT;
+        } else if (placement.owner() == null || !resource.wanted()) {
+            return Verdict.REMOVE;
+        } else if (last == null || last.node().equals(self)) {
+            return Verdict.WAIT;
+        }
+        return state.has(Feature.TRACKING) && theirs.whenStopped() == Tracking.Answer.FAILED ? Verdict.REMOVE : byDeclaration;
+    }
+}

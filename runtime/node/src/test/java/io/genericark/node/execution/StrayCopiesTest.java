@@ -1,0 +1,153 @@
+package io.genericark.node.execution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.node.ActionOrder;
+import io.genericark.core.node.resources.StrayRule.Contact;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeRole;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.Observation;
+import io.genericark.kitclient.protocol.Observation.Answer;
+import io.genericark.kitclient.protocol.Observation.Check;
+import io.genericark.kitclient.protocol.Observation.Processes;
+import io.genericark.kitclient.protocol.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StrayCopiesTest {
+    private static final NodeId A = new NodeId("a");
+    private static final Tag SHOP = new Tag("shop");
+    private static final ActionOrder RESTORE =
+            new ActionOrder(1, SHOP, "", "shop", Action.RESTORE, new TreeMap<>(Map.of("port", "80")), 1, 1, 1_000, 500);
+
+    private final StartedResources started = new StartedResources();
+    private final List<Action> calls = new ArrayList<>();
+    private Observation seen = new Observation(Processes.NONE, false, Check.DECLARED_ON, Answer.NOT_ASKED);
+    private Outcome checked = Outcome.HEALTHY;
+    private final StrayCopies strays = new StrayCopies(A, started, (_, action, _) -> {
+        calls.add(action);
+        return CompletableFuture.completedFuture(answer(action == Action.REMOVE ? Outcome.OK : checked));
+    });
+    private ClusterState state = ClusterState.EMPTY;
+    private long now;
+
+    @BeforeEach
+    void createResource() {
+        apply(new Command.Form("test", Timing.DEFAULT, new TreeMap<>(Map.of(A, NodeRole.VOTER))));
+        apply(new Command.CreateResource(
+                Resource.of(SHOP, "shop", "shop", new TreeMap<>()).withPriorities(new TreeMap<>(Map.of(A, 1)))));
+    }
+
+    private void apply(Command command) {
+        state = ClusterMachine.apply(state, state.index() + 1, new Submission(command, "test", 0))
+                .state();
+    }
+
+    private FromHost.Finished answer(Outcome outcome) {
+        return UnconfirmedRemovesTest.answer(outcome, seen);
+    }
+
+    private void start() {
+        started.ordered(RESTORE);
+        started.finished(RESTORE, answer(Outcome.OK));
+    }
+
+    private List<String> problemsAfter(int seconds, Contact contact) {
+        List<Diagnostic> problems = List.of();
+        for (var i = 0; i < seconds; i++) {
+            now += StrayCopies.TICK.toNanos();
+            problems = strays.tick(state, contact, now);
+        }
+        return problems.stream().map(Diagnostic::what).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            NONE,     DECLARED_ON,  NOT_ASKED, NONE,  true,  3
+            OUTLIVED, DECLARED_ON,  NOT_ASKED, NONE,  true,  3
+            NONE,     UNDECLARED,   FAILED,    LEASE, true,  3
+            NONE,     UNDECLARED,   FAILED,    NONE,  true,  0
+            NONE,     UNDECLARED,   NOT_ASKED, LEASE, false, 0
+            NONE,     DECLARED_ON,  HEALTHY,   LEASE, false, 0
+            NONE,     DECLARED_OFF, NOT_ASKED, LEASE, false, 0
+            SEEN,     DECLARED_ON,  NOT_ASKED, LEASE, false, 0
+            """)
+    void aRemoveNeedsATrustedCheckThatSeesThisNode(
+            Processes processes, Check check, Answer whenStopped, Contact contact, boolean isProblem, int removes) {
+        seen = new Observation(processes, false, check, whenStopped);
+        start();
+        started.released();
+
+        assertThat(problemsAfter(60, contact)).hasSize(isProblem ? 1 : 0);
+        assertThat(calls.contains(Action.PROBE)).isEqualTo(isProblem);
+        assertThat(calls).filteredOn(Action.REMOVE::equals).hasSize(removes);
+    }
+
+    @Test
+    void aCheckThatCannotTellIsAProblemWithoutARemoveUntilItFails() {
+        start();
+        started.released();
+        checked = Outcome.UNKNOWN;
+        assertThat(problemsAfter(20, Contact.LEASE)).containsExactly("shop may still run on its former owner a");
+
+        checked = Outcome.FAILED;
+        assertThat(problemsAfter(20, Contact.LEASE)).isEmpty();
+        assertThat(calls).containsOnly(Action.PROBE);
+    }
+
+    @Test
+    void aResourceThatReturnsSoonOrIsInMaintenanceIsLeftAlone() {
+        start();
+        started.released();
+        problemsAfter(5, Contact.NONE);
+        start();
+        problemsAfter(20, Contact.LEASE);
+        started.released();
+        apply(new Command.SetMonitoring(SHOP, Monitoring.MAINTENANCE));
+        problemsAfter(20, Contact.LEASE);
+
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
+    void anOwnerReportsItsOwnNotesBeforeTheUpgradeIsFinished() {
+        seen = new Observation(Processes.NONE, false, Check.UNDECLARED, Answer.NOT_ASKED);
+        start();
+
+        assertThat(problemsAfter(1, Contact.LEASE))
+                .containsExactly("only its kit can stop shop", "the check of shop is not proven");
+    }
+
+    @Test
+    void theNextStartOfTheNodeKnowsWhatWasStartedAndNotWhatHasStopped(@TempDir Path directory) throws IOException {
+        started.keepIn(directory, Runnable::run);
+        start();
+        var next = new StartedResources();
+        next.keepIn(directory, Runnable::run);
+        assertThat(next.all()).hasSize(1).isEqualTo(started.all());
+
+        started.stopped(SHOP);
+        assertThat(directory).isEmptyDirectory();
+    }
+}
