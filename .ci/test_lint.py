@@ -1,7 +1,9 @@
+import os
 import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 
 class LintTest(unittest.TestCase):
@@ -17,6 +19,15 @@ class LintTest(unittest.TestCase):
         self.assertEqual(self.lint("library", '# shellcheck shell=sh\nrm "$1"\n').returncode, 0)
         result = self.lint("library", "# shellcheck shell=sh\nrm $1\n")
         self.assertEqual((result.returncode, "SC2086" in result.stdout), (1, True))
+
+    def test_a_failed_installation_of_the_linters_is_tried_again(self) -> None:
+        home = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (home / "npm").write_text("#!/bin/sh\necho the registry is down\nexit 1\n")
+        (home / "npm").chmod(0o755)
+        self.enterContext(mock.patch.dict(os.environ, PATH=f"{home}:{os.environ['PATH']}", XDG_CACHE_HOME=str(home)))
+        for _ in range(2):
+            result = self.lint("kit.js", "")
+            self.assertEqual((result.returncode, result.stdout), (1, "the registry is down\n"))
 
     def test_a_source_that_no_linter_takes_fails(self) -> None:
         for name, text in (("kit.rb", "exit 1\n"), ("restore", "#!/usr/bin/ruby\n"), ("library", "rm $1\n")):

@@ -1,4 +1,5 @@
 import contextlib
+import subprocess
 import tempfile
 import unittest
 from pathlib import Path
@@ -16,13 +17,15 @@ RULE = "core/src/main/java/Rule.java"
 class TouchedTest(unittest.TestCase):
     def setUp(self) -> None:
         self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
-        git("init", "--quiet")
+        git("init", "--quiet", "--initial-branch=main")
+        for name, value in (("user.name", "test"), ("user.email", "test@example.org"), ("commit.gpgsign", "false")):
+            git("config", name, value)
 
     def commit(self, path: str, text: str) -> None:
         Path(path).parent.mkdir(parents=True, exist_ok=True)
         Path(path).write_text(text)
         git("add", path)
-        git("-c", "user.name=test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false", "commit", "--quiet", "--message=test")
+        git("commit", "--quiet", "--message=test")
 
     def parts(self, path: str, old: str, new: str) -> set[str]:
         self.commit(path, old)
@@ -59,6 +62,33 @@ class TouchedTest(unittest.TestCase):
         self.commit("scripts/disk/restore", "")
         self.assertEqual(touched("HEAD^!", TABLE, {}), {"disks"})
 
+    def test_a_file_that_moves_away_selects_its_part(self) -> None:
+        self.commit("scripts/disk/restore", "sync\n")
+        git("mv", "scripts/disk/restore", "elsewhere")
+        self.commit("README.md", "")
+        self.assertEqual(touched("HEAD^!", TABLE, {}), {"disks"})
+
+    def test_a_change_that_only_a_merge_makes_selects_its_part(self) -> None:
+        self.commit(RULE, "int lease = 1;")
+        git("branch", "topic")
+        self.commit("a.txt", "")
+        git("switch", "--quiet", "topic")
+        self.commit("b.txt", "")
+        subprocess.run(["git", "merge", "--no-commit", "main"], check=True, capture_output=True)
+        self.commit(RULE, "int lease = 2;")
+        self.assertEqual(touched("main..HEAD", TABLE, {}), {"disks"})
+
+    def test_a_commit_without_its_parent_selects_all_that_it_holds(self) -> None:
+        """The oldest commit of a shallow clone is such a commit."""
+        git("config", "log.showRoot", "false")
+        self.commit(RULE, "int lease = 1;")
+        self.assertEqual(touched("HEAD", TABLE, {}), {"disks"})
+
+    def test_a_fixture_among_the_main_sources_of_the_testbed_counts(self) -> None:
+        self.commit("README.md", "")
+        self.commit("testbed/support/src/main/java/LoopDevice.java", "class LoopDevice {}")
+        self.assertEqual(touched("HEAD^!", TABLE, {"LoopDevice": {"disks"}}), {"disks"})
+
     def test_a_test_class_selects_its_part_only_if_it_has_long_tests(self) -> None:
         path = "node/src/test/java/LoopTest.java"
         self.assertEqual(self.parts(path, "class LoopTest {}", "class LoopTest { int a; }"), set())
@@ -77,6 +107,11 @@ class TableTest(unittest.TestCase):
 
     def test_a_translation_selects_nothing(self) -> None:
         self.assertEqual(self.table.parts_of_code("core/src/main/resources/io/genericark/messages/ja.json"), set())
+
+    def test_every_source_of_the_product_selects_a_part(self) -> None:
+        sources = ("*/src/main/java/*.java", "scripts", ":!testbed", ":!*/package-info.java", ":!scripts/types", ":!*/jsconfig.json", ":!*.md")
+        paths = git("-C", str(ROOT), "ls-files", *sources).splitlines()
+        self.assertEqual([path for path in paths if not self.table.parts_of_code(path)], [])
 
     def test_every_pattern_of_code_matches_a_file(self) -> None:
         paths = git("-C", str(ROOT), "ls-files").splitlines()

@@ -94,8 +94,8 @@ def git(*arguments: str) -> str:
 
 
 def changes(revisions: str) -> Iterator[tuple[str, str, str]]:
-    """The path, and the ids of the old and the new content, of each file in each commit."""
-    fields = git("log", "--format=", "--raw", "--no-abbrev", "--no-renames", "-z", revisions, "--").split("\0")
+    """The path, and the ids of the old and the new content, of each file in each commit. A merge is compared with each of its parents."""
+    fields = git("log", "--format=", "--raw", "--no-abbrev", "--no-renames", "--root", "--diff-merges=separate", "-z", revisions, "--").split("\0")
     for status, path in zip(fields[0::2], fields[1::2]):
         old_mode, new_mode, old, new, _ = status.strip().lstrip(":").split()
         yield path, old if old_mode == new_mode else "", new  # a file that is new, deleted or made executable has nothing to compare
@@ -105,7 +105,7 @@ def touched(revisions: str, table: Table, test_classes: Mapping[str, set[str]]) 
     found: set[str] = set()
     for path, old, new in changes(revisions):
         parts = table.parts_of_code(path)
-        if "/src/test/java/" in path:
+        if "/src/test/java/" in path or fnmatchcase(path, "testbed/*.java"):
             parts |= test_classes.get(PurePosixPath(path).stem, set())
         if parts - found and (not old or meaning(path, git("cat-file", "blob", old)) != meaning(path, git("cat-file", "blob", new))):
             found |= parts

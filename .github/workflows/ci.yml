@@ -56,8 +56,9 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # the tests of upgrades build released commits
-      - name: Let Git use the checkout
-        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # The runner's user owns both directories. Git refuses such a checkout, and the user of .ci/bare can write only what root owns.
+      - name: Give the checkout and the home directory to root
+        run: chown -R root "$GITHUB_WORKSPACE" "$HOME"
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
