@@ -30,7 +30,7 @@ public interface Platform {
         }
     }
 
-    /** See {@link Boottime}. */
+    /** The nanoseconds since the machine booted, including the time that it was suspended; see {@link Boottime}. */
     long bootNanos();
 
     /** A file name that is the same for all processes until the machine boots again, and never afterwards. */

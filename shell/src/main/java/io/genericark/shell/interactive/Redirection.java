@@ -21,7 +21,11 @@ record Redirection(String command, Path file, StandardOpenOption mode) {
     /** What is quoted, which is skipped, or the operator at the beginning of a word. */
     private static final Pattern PART = Pattern.compile(QUOTED + "|(?<=\\s)>>?");
 
-    /** @throws IllegalArgumentException when the operator is not followed by exactly one file */
+    /**
+     * Splits a line at its first unquoted {@code >} or {@code >>}; empty if it has none.
+     *
+     * @throws IllegalArgumentException when the operator is not followed by exactly one file
+     */
     static Optional<Redirection> of(String line) {
         return PART.matcher(line)
                 .results()

@@ -7,15 +7,15 @@ import io.genericark.demo.cluster.ScenarioFailed;
 import java.io.IOException;
 import java.util.List;
 
-/** Something that befalls a cluster in service. */
+/** A scenario of the demo: it causes a failure or a planned change in a running cluster, and checks the promised result. */
 public interface Scenario {
     /** The scenario's name, as it is given to {@code --scenario}. */
     String name();
 
-    /** What must come of it, in one sentence. */
+    /** The result that the scenario checks, in one sentence. */
     String promise();
 
-    /** How clients come to the service. */
+    /** How clients reach the service. */
     default ClientPath clientPath() {
         return ClientPath.ROUTE_TABLE;
     }
@@ -30,16 +30,16 @@ public interface Scenario {
         return 3;
     }
 
-    /** Which of the nodes that were asked for it runs on. */
+    /** The nodes that the scenario uses, out of those that the user has asked for. */
     default List<NodeId> nodes(List<NodeId> asked) {
         return asked;
     }
 
     /**
-     * Does it, and waits until the service is back or is where it should be.
+     * Causes the failure or change, and waits until the service runs where it should.
      *
-     * @return figures of this scenario besides those that every scenario has, as {@code word=value}; may be empty
-     * @throws ScenarioFailed when something did not come as promised
+     * @return figures of this scenario in addition to those that every scenario has, as {@code word=value}; may be empty
+     * @throws ScenarioFailed when the result is not the promised one
      */
     String run(DemoCluster cluster) throws IOException;
 }

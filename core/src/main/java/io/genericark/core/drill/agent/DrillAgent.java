@@ -47,8 +47,9 @@ public final class DrillAgent {
     /**
      * What a node has found out about itself for a drill.
      *
-     * @param unable the cases that it could not inject
-     * @param rehearsal what its last rehearsal has against the service; empty for nothing
+     * @param version the version of ark that it runs
+     * @param unable the cases that it cannot inject
+     * @param rehearsal the problem that its last rehearsal of the service has found; empty if there was none
      */
     public record Machine(String version, Set<DrillCase> unable, String rehearsal) {}
 

@@ -11,7 +11,7 @@ import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 
 /**
- * The deepChecks of a resource in service, as often as its policy says. What they find is a warning. Only if the kit says that the
+ * Runs the deepChecks of a resource in service, as often as its policy says. What they find is a warning. Only if the kit says that the
  * resource is not in service, it counts like a failed quickCheck: after a recover it is checked deeply again soon, because a
  * quickCheck may not see the fault.
  */

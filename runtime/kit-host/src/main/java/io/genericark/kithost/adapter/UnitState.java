@@ -155,7 +155,7 @@ record UnitState(
      */
     record UnitRestarts(int count, int burst, String interval) {
 
-        /** Reads the properties of {@code systemctl show}; missing ones mean no restart and no limit. */
+        /** Reads the properties of {@code systemctl show}; a missing one counts as zero restarts so far, or as no limit. */
         static UnitRestarts read(Map<String, String> properties) {
             String interval = properties.getOrDefault("StartLimitIntervalUSec", "0");
             int burst = interval.equals("0") ? 0 : number(properties, "StartLimitBurst");

@@ -170,7 +170,7 @@ final class ActionContext implements HostContext {
         return List.copyOf(warnings);
     }
 
-    /** Updates the release timeout, which an administrator may have changed since the restore. */
+    /** In a quickCheck, saves the release timeout for the guard again: an administrator may have changed it since the restore. */
     void declareRelease() {
         if (request.action() != KitAction.QUICK_CHECK || request.releaseMillis() == 0) {
             return;

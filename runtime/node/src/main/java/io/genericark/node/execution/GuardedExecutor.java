@@ -197,7 +197,7 @@ final class GuardedExecutor implements NodeExecutor {
         }
     }
 
-    /** Stops leaving the services running: the guard again releases them when the node process ends. */
+    /** Withdraws the order of {@link #leaveRunning}, and deletes its file. The guard learns of it only from the caller's next order. */
     private void resumeProtection() {
         if (leftRunning != null) {
             leftRunning = null;

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates the operations of one primitive into policies. */
 final class Operations {
-    /** What does the work of the agent here. */
+    /** What runs the primitive after the import. It decides whose defaults apply where the CIB has no timeout or no monitor. */
     enum Runner {
-        /** The same agent or unit, so Pacemaker's defaults apply. */
+        /** The same agent or unit as in Pacemaker, so Pacemaker's defaults apply. */
         SAME_AGENT,
-        /** A kit with defaults of its own. */
+        /** A kit that replaces the agent, so the kit's defaults apply. */
         OTHER_KIT
     }
 
