@@ -111,8 +111,8 @@ check_kernel() {
     running error fencing "$policy" "it would write alone before the cluster knows" resource-and-stonith
   done
   ! printf '%s\n' "$settings" | grep -q '^[^ ]*/allow-two-primaries yes$' || running error allow-two-primaries yes "both nodes could write" no
-  ! any_peer peer_is_asynchronous $peers || running warning protocol "$protocol" "a failover can lose its last writes" C
+  ! any_peer peer_is_asynchronous "$peers" || running warning protocol "$protocol" "a failover can lose its last writes" C
   if [ -n "$(setting /resource/_this_host/node-id)" ] && [ "$(setting /resource/options/auto-promote)" != no ]; then # only DRBD 9 has both
-    running error auto-promote yes "any program that opens its device can make it primary" no
+    running warning auto-promote yes "any program that opens its device can make it primary" no
   fi
 }

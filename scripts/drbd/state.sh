@@ -70,11 +70,10 @@ select_peer() {
   peer_id=$1 peer_name=$2 connection=$3 peer_role=$4 peer_disk=$5
 }
 
-# any_peer CONDITION WORD...: whether the condition holds for one of these peers, which is then selected.
+# any_peer CONDITION WORDS: whether the condition holds for one of these peers, which is then selected.
 any_peer() {
   condition=$1
-  shift
-  for candidate; do
+  for candidate in $2; do
     select_peer "$candidate"
     "$condition" && return
   done
@@ -91,7 +90,7 @@ peer_is_node() { [ "$peer_name" = "$node" ] || [ "${peer_name%%.*}" = "$node" ];
 peer_is_any_node() { for node in $ARK_PEERS; do peer_is_node && return; done; return 1; }
 
 has_one_peer() { [ "$peers" = "${peers% *}" ]; }
-is_connected() { ! any_peer peer_is_away $peers; }
+is_connected() { ! any_peer peer_is_away "$peers"; }
 is_writing() { [ "$role" = Primary ] && [ "$suspended" = no ] && [ "$writable" = yes ]; }
 
 require_state() {
@@ -133,13 +132,13 @@ read_clock() {
   IFS=. read -r now _ </proc/uptime
 }
 
-# demote [STEP]: succeeds only when the kernel reports another role. Waits some seconds for whatever has the device open, such as a mount
+# demote STEP: succeeds only when the kernel reports another role. Waits some seconds for whatever has the device open, such as a mount
 # that is being released. STEP runs before each attempt.
 demote() {
   read_clock
   end=$((now + 5))
   while [ "$role" = Primary ]; do
-    "${1:-:}"
+    "$1"
     said=$(drbdadm secondary "$resource" 2>&1)
     require_state
     [ "$role" = Primary ] || break

@@ -132,11 +132,11 @@ class Drbd9Test {
     }
 
     @Test
-    void autoPromoteFailsThePreflightButNoFailover() throws Exception {
+    void autoPromoteIsOnlyAWarning() throws Exception {
         configure(SETTINGS.replace("auto-promote      no;", ""));
         kernel("auto-promote", "yes");
 
-        assertThat(findings()).singleElement().asString().startsWith("error: ").contains("auto-promote no;");
+        assertThat(findings()).singleElement().asString().startsWith("warning: ").contains("auto-promote no;");
         does("restore");
     }
 
