@@ -1,9 +1,11 @@
-# shellcheck shell=bash disable=SC2034,SC2154
+# shellcheck shell=bash disable=SC2034,SC2154 source-path=SCRIPTDIR
 # Finds what holds the resource's file system: mounts in every namespace, loop devices, swap files and processes. Changes none of them.
 # Sourced after note.sh.
 #
 # The scope is either the disk, with every mount of it, or only the mount on the directory and its copies. The second is for what
 # others may rightly use too: NFS, the source of a bind mount, and a disk that has / or another resource mounted.
+. "${BASH_SOURCE[0]%/*}/containers.sh"
+. "${BASH_SOURCE[0]%/*}/outdated.sh"
 
 # Held by whatever opens the disk exclusively, so that asking whether it is busy never makes fsck or mount fail.
 disk_lock() { lock=$(realpath -m -- "$disk") && lock=$run_directory/.${lock##*/}.open && mkdir -p "$run_directory"; }
@@ -54,8 +56,7 @@ find_scope() {
   read_table self
   [[ $mounted != 0:* ]] || mounted='' # not the number of a disk
   [[ -z $disk || -z $mounted ]] || follow_mount "$mounted"
-  [ -b "$disk" ] && number=$(stat -L -c '0x%t 0x%T' -- "$disk") || return 0
-  printf -v number %d:%d "${number% *}" "${number#* }"
+  [ -b "$disk" ] && number=$(device_number "$disk") || return 0
   [ "$number" = "${mounted:-$number}" ] || return 0
   kernel_name=$(realpath -m "/sys/dev/block/$number") kernel_name=${kernel_name##*/} devices=" $number "
   for path in /sys/fs/btrfs/*/devices; do
@@ -231,18 +232,24 @@ process_name() {
   printf 'process %d (%s)' "$1" "$name"
 }
 
-# A job that keeps starting new users is found by their parent. Prints nothing if that is init, or unknown.
-parent_of() {
-  local key value
-  while read -r key value; do
-    [[ $key = PPid: && $value -gt 1 ]] && printf ',%d' "$value"
-  done 2>/dev/null <"/proc/$1/status"
+# Sets parent. Fails if that is init, or unknown.
+find_parent() {
+  local key
+  while read -r key parent; do [ "$key" = PPid: ] && return $((parent <= 1)); done 2>/dev/null <"/proc/$1/status"
+  return 1
 }
 
-# After find_scope: sets holders to a description of them, and next to the command that removes the first.
+# A job that keeps starting new users is found by their parent.
+parent_of() {
+  local parent
+  ! find_parent "$1" || printf ',%d' "$parent"
+}
+
+# After find_scope: sets holders to a description of them, and next to the command that removes the first. With a rival, a mount
+# of the disk sets outdated_mount, and decides next.
 describe_holders() {
   local each id count=0
-  holders='' next=''
+  holders='' next='' outdated_mount=''
   find_devices
   find_views
   find_users
@@ -257,13 +264,14 @@ describe_holders() {
       else
         add_holder "${sources[id]} is mounted on ${points[id]:-/} in the mount namespace of $(process_name "$each")" "ps -fp $each"
       fi
+      [[ -n $rival && -z $outdated_mount ]] && is_outdated "$id" && outdated_mount=$id && advise_on_outdated "$each" "$id"
     done
   done
   for each in "/sys/class/block/$kernel_name/holders/"*; do
     [ -e "$each" ] && add_holder "the device ${each##*/} is built on it" "lsblk ${disk@Q}"
   done
   ((count <= 5)) || holders+="; and $((count - 5)) more"
-  holders=${holders:-no holder is visible; look for an overlay, an NFS export, a socket, or a mount namespace without processes}
+  holders=${holders:-no holder is visible; look for an overlay, an NFS export, a socket, a mount namespace without processes, or a freeze}
   next=${next:-findmnt; lsns --type mnt}
 }
 

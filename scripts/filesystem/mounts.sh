@@ -38,12 +38,13 @@ unescape() { printf -v "$1" %b "${2//\\/\\0}"; }
 read_table() {
   local - IFS=' ' line lines=() fields id
   set -f
-  numbers=() roots=() points=() kinds=() sources=() settings=() parents=() children=() tops=()
+  numbers=() roots=() points=() kinds=() sources=() settings=() propagation=() parents=() children=() tops=()
   mapfile -t lines 2>/dev/null <"/proc/$1/mountinfo"
   # shellcheck disable=SC2206
   for line in "${lines[@]}"; do
     fields=($line) id=${line%% *} line=${line#* - }
     parents[id]=${fields[1]} numbers[id]=${fields[2]} roots[id]=${fields[3]} settings[id]=${fields[5]},${fields[-1]} kinds[id]=${line%% *}
+    propagation[id]=${fields[6]} # - for a private one
     unescape "points[$id]" "${fields[4]%/}"
     unescape "sources[$id]" "${fields[-2]}"
   done
@@ -83,6 +84,16 @@ find_mount() {
 }
 
 is_remote() { [[ $1 =~ ^(nfs|nfs4|efs|cifs|smb3)$ ]]; }
+can_freeze() { [[ $1 =~ ^(ext[234]|xfs|btrfs|f2fs|gfs2|jfs|nilfs2|reiserfs)$ ]]; }
+
+# thaw PATH SECONDS: ends a freeze, if there is one. The kernel keeps a frozen file system after its unmount, and nobody can thaw it then.
+thaw() { ! within "$2" fsfreeze --unfreeze "$1" || echo "thawed $1"; }
+
+# Prints MAJOR:MINOR of a block device.
+device_number() {
+  local number
+  number=$(stat -L -c '0x%t 0x%T' -- "$1") && printf %d:%d "${number% *}" "${number#* }"
+}
 
 # The kernel takes a file system out of the mount table first, and writes its data afterwards. So it is released only when umount has ended.
 is_unmounting() { [ -e "$umount_lock" ] && ! flock -n "$umount_lock" true; }

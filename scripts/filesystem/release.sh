@@ -2,7 +2,7 @@
 # Releases what the note names, for remove and letgo. Sourced after holders.sh.
 #
 # Each round reads the kernel's tables anew, so it does not matter what an earlier or a concurrent release has done. A disk is released
-# when it can be opened exclusively, whatever the tables say.
+# when it can be opened exclusively, whatever the tables say. Whatever it does apart from unmounting the directory is printed, for the log.
 
 hangs="$directory is not released yet: the kernel is waiting for its disk or server, and may still write. Next: dmesg"
 
@@ -27,8 +27,16 @@ is_reachable() { [ -n "${points[$1]}" ] && resolve "${points[$1]}" && [ "$top" =
 
 # Unmounts what is held in one namespace. With -i, umount asks no server.
 unmount_in() {
-  local id how
+  local id how pid='' place=''
   find_held "$1"
+  [[ $1 = self || ${#held[@]} = 0 ]] || pid=$(first_resident "$1") place=" in the mount namespace of $(process_name "$pid")"
+  for id in "${held[@]}"; do
+    [ -n "$pid" ] && is_volume "$1" "$id" && note_lost_volume "$pid" "${points[id]}"
+    if can_freeze "${kinds[id]}" && { is_of_disk "$id" || [ "${points[id]}" = "$directory" ]; } && is_reachable "$id"; then
+      time_left
+      thaw "${pid:+/proc/$1/root}${points[id]}" "$left"
+    fi
+  done
   for id in "${held[@]}"; do # an unmount below a bound tree, such as a chroot's /dev, would propagate to the original
     [ -n "${children[id]}" ] && ! is_of_disk "$id" && is_reachable "$id" && { in_view "$1" "${points[id]}" mount --make-rprivate || return; }
   done
@@ -38,6 +46,7 @@ unmount_in() {
     is_remote "${kinds[id]}" && how=(-i "${force[@]}")
     [ "$1" = self ] || how=(-i -n "${how[@]}")
     in_view "$1" "${points[id]}" umount "${how[@]}" || continue
+    [ "${points[id]}$place" = "$directory" ] || echo "unmounted ${points[id]}$place"
     [ "$1" != self ] || vacated[${points[id]}]=1
     read_table "$1"
   done
@@ -96,16 +105,43 @@ is_released() {
   ((${#pids[@]} == 0))
 }
 
+# Whether it was started by a process that has been asked to end, perhaps to save that one's work.
+is_helper() {
+  local parent=$1
+  while find_parent "$parent"; do [ -z "${signalled[parent]}" ] || return 0; done
+  return 1
+}
+
+# Sends each user the signal once: a second SIGTERM would interrupt what the first has begun.
+signal_users() {
+  local pid name due=()
+  for pid in "${pids[@]}"; do
+    [ "${signalled[pid]}" = "$signal" ] || { [ "$signal" = TERM ] && is_helper "$pid"; } || due+=("$pid")
+  done
+  for pid in "${due[@]}"; do
+    name=''
+    read -r name 2>/dev/null <"/proc/$pid/comm"
+    kill -s "$signal" "$pid" 2>/dev/null || continue
+    signalled[pid]=$signal first_signal=${first_signal:-$SECONDS}
+    echo "sent SIG$signal to process $pid ($name)"
+  done
+}
+
+# attempt WHAT PROGRAM...
+attempt() {
+  time_left
+  if within "$left" "${@:2}"; then echo "$1"; else why=$said; fi
+}
+
 # One attempt, after find_scope. A process that uses nothing keeps running, and only loses its copy of the mounts.
 release_round() {
   local each
   find_devices
   find_views
   find_users
-  ((${#pids[@]} == 0)) || kill -s "$signal" "${pids[@]}" 2>/dev/null
-  time_left
-  for each in "${swaps[@]}"; do within "$left" swapoff -- "$each" || why=$said; done
-  for each in "${loops[@]}"; do within "$left" losetup --detach "$each" || why=$said; done # takes effect at its last close
+  signal_users
+  for each in "${swaps[@]}"; do attempt "turned off the swap space $each" swapoff -- "$each"; done
+  for each in "${loops[@]}"; do attempt "detached $each" losetup --detach "$each"; done # takes effect at its last close
   unmount_in self
   ((${#pids[@]} == 0)) || return 0
   for each in "${views[@]:1}"; do unmount_in "$each"; done
@@ -120,7 +156,7 @@ explain() {
 # release GRACE PATIENCE DEADLINE, in seconds: users are killed after the grace, and it gives up after the patience. A program that
 # waits for the disk may go on until the deadline; 0 is none. Sets problem and fails if something is left.
 release() {
-  local start=$SECONDS deadline=$(($3 == 0 ? 0 : SECONDS + $3)) round=0 signal=TERM force=() why=''
+  local start=$SECONDS deadline=$(($3 == 0 ? 0 : SECONDS + $3)) round=0 signal=TERM signalled=() first_signal='' force=() why=''
   local -A vacated=(["$directory"]=1)
   mkdir -p "$run_directory" || exit 1
   if [ "$claim" = refused ]; then
@@ -128,17 +164,19 @@ release() {
     return 0
   fi
   (($1 > 0)) || signal=KILL force=(-f) # aborts calls to a server that does not answer
+  [[ ! -e $lost_list || -n $(lost_volumes) ]] || rm -f "$lost_list"
   find_scope
   unmount_in self # usually that is all
   until is_released; do
     ((round < 4 || SECONDS - start <= $2)) || { explain && return 1; }
     ((round < 2)) || sleep 0.1
-    ((SECONDS - start <= $1)) || signal=KILL
+    ((SECONDS - ${first_signal:-$SECONDS} <= $1)) || signal=KILL
     ((SECONDS - start <= $1 + 1)) || force=(-f)
     [ "$scope" = disk ] && ((round > 0 && ${#pids[@]} == 0)) && replace_directories
     release_round
     round=$((round + 1))
   done
   [ "$scope" = disk ] || remove_idle_copies
+  [ ! -e "$lost_list" ] || lost_volumes | sed 's/^/warning: /'
   return 0
 }

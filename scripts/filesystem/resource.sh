@@ -4,11 +4,13 @@ here=${BASH_SOURCE[0]%/*}
 . "$here/mounts.sh"
 . "$here/note.sh"
 . "$here/holders.sh"
+. "$here/names.sh"
 
 device=$ARK_PARAM_DEVICE type=${ARK_PARAM_TYPE:-auto} options=${ARK_PARAM_OPTIONS:-} target=${ARK_PARAM_ISCSI_TARGET:-}
 directory=$ARK_PARAM_DIRECTORY
 while [[ $directory = *//* ]]; do directory=${directory//\/\///}; done
 directory=${directory%/}
+check_file=$directory/.ark-check-${tag//\//%}
 
 # GROUP/VOLUME, and the device mapper's name of it; empty without LVM.
 volume='' mapping=''
@@ -18,7 +20,6 @@ fi
 
 is_reserved() { [ "${ARK_PARAM_RESERVATION:-}" = true ]; }
 has_option() { [[ ,$options, = *,$1,* ]]; }
-is_tagged() { [[ $device =~ ^(PART)?(UUID|LABEL)= ]]; }
 is_on_disk() { [ "$type" != bind ] && { is_tagged || [[ $device = /dev/* ]]; }; }
 
 # The command that changes a parameter: setting NAME=VALUE
@@ -39,16 +40,9 @@ mistake() {
   fi
 }
 
-# Sets block to the block device. Fails if it is not there.
-find_block() {
-  block=$device
-  if is_tagged; then within 5 findfs "$device" && block=$said || return; fi
-  [ -b "$block" ]
-}
-
 # After find_mount: whether it is the file system of this resource. Returns TIMED_OUT if that is not known within $1 seconds.
 is_ours() {
-  local block=$device member path=/
+  local block blocks path=/
   if [ "$type" = bind ]; then
     [ -n "$cover" ] || within "$1" test "$device" -ef "$directory" # a hidden one cannot be compared
     return
@@ -56,9 +50,15 @@ is_ours() {
     [[ $device = *:/* ]] && path=/${device#*:/}
     [[ $kind = nfs4 && ${source%/} = *:"${path%/}" ]] && [[ $source != *fs-*:/* || $source = *"${device%%[.:]*}"* ]]
     return
-  elif is_tagged; then
-    within "$1" findfs "$device" && block=$said || return
   fi
+  find_blocks "$1" || return
+  for block in "${blocks[@]}"; do is_mount_of "$block" && return; done
+  return 1
+}
+
+# After find_mount: whether its source is this device.
+is_mount_of() {
+  local block=$1 member path
   [ "${source%/}" = "${block%/}" ] && return
   [[ $source = /* && $block = /* ]] || return 1
   [ "$source" -ef "$block" ] && return
@@ -70,31 +70,25 @@ is_ours() {
   return 1
 }
 
-# Sets disk to the block device, or to nothing if this node has none. Returns TIMED_OUT if that is not known.
-find_disk() {
-  local block
-  disk=''
-  [ "$type" != bind ] || return 0
-  find_block
-  case $? in
-    0) disk=$block ;;
-    "$TIMED_OUT") return "$TIMED_OUT" ;;
-  esac
+has_noted_disk() { [[ $claim = taken && -n $disk ]]; }
+
+# After find_mount and has_noted_disk: whether it is the device that restore has mounted, wherever its name leads by now.
+is_noted_mount() {
+  if [[ $identity = [1-9]* ]]; then [ "${numbers[top]}" = "${identity%% *}" ]; else is_mount_of "$disk"; fi
 }
 
-# Sets claim, disk and identity from the note, if that is about this directory.
+# Sets claim, disk, identity and epoch from the note, if that is about this directory.
 recall() {
   local wanted=$directory directory='' mapping=''
   read_note && [ "$directory" = "$wanted" ] && return
-  claim='' disk='' identity=''
+  claim='' disk='' identity='' epoch='' rival=''
   return 1
 }
 
 # After find_mount: notes that the mount on the directory is the resource's.
 take_mount() {
   claim=taken identity="${numbers[top]} ${roots[top]}"
-  find_disk
-  [[ -n $disk || $type = bind || ! -b $source ]] || disk=$source
+  if [[ $type != bind && -b $source ]]; then disk=$source; else find_disk; fi
   write_note
 }
 

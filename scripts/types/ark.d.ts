@@ -214,6 +214,7 @@ declare namespace ark {
     readonly owner: string | null;
     readonly lastOwner: string | null;
     readonly lastOwnerLost: number | null;
+    readonly lastOwnerStopped: number | null;
     readonly cause: 'start' | 'restart' | 'switchover' | 'failover';
     readonly replication: Replication | null;
     /** In prepareMove: the part of this node, and the name of the other one. */

@@ -177,6 +177,7 @@ class Context:
     owner: Optional[str]
     last_owner: Optional[str]
     last_owner_lost: Optional[int]
+    last_owner_stopped: Optional[int]
     cause: Literal["start", "restart", "switchover", "failover"]
     replication: Optional[Replication]
     move: Optional[Move]

@@ -1,6 +1,7 @@
 package io.genericark.api;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,16 @@ public interface KitContext {
      */
     default Ownership ownership() {
         return Ownership.UNKNOWN;
+    }
+
+    /**
+     * When the resource was taken out of service on its last owner. What another node has set up since then is not outdated.
+     *
+     * @return the time by the clock of the node that reported it; empty if the resource runs there, has moved, or has failed
+     * @since 0.6.0
+     */
+    default Optional<Instant> lastOwnerStopped() {
+        return Optional.empty();
     }
 
     /**

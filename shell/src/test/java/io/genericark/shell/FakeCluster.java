@@ -6,6 +6,7 @@ import io.genericark.admin.AdminRequest;
 import io.genericark.admin.AdminServer;
 import io.genericark.admin.AdminService;
 import io.genericark.admin.NodeReport;
+import io.genericark.api.Preflight;
 import io.genericark.codec.SubmitResult;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
@@ -79,6 +80,8 @@ public final class FakeCluster implements AdminService, AutoCloseable {
 
     /** What a kit that takes snapshots observes. */
     volatile String topology = "{\n}";
+
+    volatile List<Preflight.Finding> preflight = Samples.FINDINGS;
 
     /** The action that runs for a resource on its owner. */
     final Map<Tag, String> running = new ConcurrentHashMap<>();
@@ -372,7 +375,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case DEEP_CHECK -> new AdminReply.Inspected("FAILED", "answers, but slowly", List.of(), List.of());
             case PLAN -> new AdminReply.Inspected("OK", "", List.of("start it"), List.of());
             case SNAPSHOT -> new AdminReply.Inspected("OK", "", topology.lines().toList(), List.of());
-            case PREFLIGHT -> new AdminReply.Inspected("OK", "", List.of(), Samples.FINDINGS);
+            case PREFLIGHT -> new AdminReply.Inspected("OK", "", List.of(), preflight);
         };
     }
 

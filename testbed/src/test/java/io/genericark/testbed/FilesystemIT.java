@@ -8,103 +8,25 @@ import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
-import io.genericark.core.placement.Phase;
 import io.genericark.testing.DiskHolder;
-import io.genericark.testing.LoopDevice;
-import io.genericark.testing.MountNamespace;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Two nodes share a disk: each has its own mounts, and its own loop device on one image. The third node only votes. In every test, the
- * kernel never has the disk mounted twice, and in the end it is clean and has all files.
- */
+/** Moves and failovers of a shared disk, with each kind of holder. */
 @org.junit.jupiter.api.Tag("long")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SuppressWarnings("NullAway.Init") // set by start
-class FilesystemIT {
-    private static final Tag DATA = new Tag("data");
-
-    private final Map<NodeId, MountNamespace> machines = new TreeMap<>();
-    private final Map<NodeId, LoopDevice> disks = new TreeMap<>();
-    private final List<LoopDevice> loops = new ArrayList<>();
-    private final ScheduledExecutorService observer = Executors.newSingleThreadScheduledExecutor();
-    private final AtomicBoolean wasMountedTwice = new AtomicBoolean();
-
-    private Path root;
-    private ScriptCluster cluster;
-
-    @BeforeAll
-    void start(@TempDir Path temporary) throws Exception {
-        root = temporary;
-        cluster = ScriptCluster.withSample("filesystem", root, "");
-        for (var node : List.of(A, B)) {
-            machines.put(node, new MountNamespace());
-            cluster.node(node).installIn(machine(node).enter());
-        }
-        cluster.start();
-        disks.putAll(create(DATA, ""));
-        // For a busy machine.
-        assertThat(ark("resource", "set", "data", "--policy", "release=10s")).contains("policy set");
-        var onA = disk(A);
-        var onB = disk(B);
-        var _ = observer.scheduleWithFixedDelay(
-                () -> wasMountedTwice.compareAndSet(false, onA.isMounted() && onB.isMounted() && onA.isMounted()),
-                0,
-                10,
-                TimeUnit.MILLISECONDS);
-    }
-
-    @AfterAll
-    void end() throws Exception {
-        observer.shutdownNow();
-        cluster.close();
-        for (var node : machines.keySet()) {
-            machine(node).run(DiskHolder.CLEAN_UP, directory(node));
-            machine(node).close();
-        }
-        for (var loop : loops) {
-            loop.close();
-        }
-    }
-
+class FilesystemIT extends SharedDiskFixture {
     @BeforeEach
     void startOnA() throws Exception {
         cluster.start();
         accepted(cluster.node(C), new Command.ClearFailures(DATA));
         cluster.restore(DATA, A);
         machine(A).run("cd \"$1\"; rm -rf ./*; for n in {1..20}; do echo a >\"a$n\"; done", directory(A));
-    }
-
-    @AfterEach
-    void theDiskIsIntact() throws Exception {
-        accepted(cluster.node(C), new Command.Remove(DATA));
-        awaitStopped(DATA);
-        assertThat(wasMountedTwice.getAndSet(false)).as("mounted twice").isFalse();
-        assertThat(disks.values()).noneMatch(LoopDevice::isMounted);
-        machine(A).run("e2fsck -fn \"$1\"", image(DATA));
     }
 
     /** {@code FilesystemReleaseTest} has the others, without nodes. */
@@ -139,6 +61,26 @@ class FilesystemIT {
 
         assertTakenOver();
         assertThat(DiskHolder.wasRunning(process)).isEqualTo(!holder.isUser());
+    }
+
+    @Test
+    @org.junit.jupiter.api.Tag("safety")
+    void aMountThatWasForgottenOnTheStandbyIsNeitherServedNorWritten() throws Exception {
+        forgetMountOn(B, A);
+        try {
+            long written = disk(B).sectorsWritten();
+            machine(A).run("cd \"$1\"; for n in {1..100}; do echo $n >\"new$n\"; done; sync -f .", directory(A));
+
+            assertThat(cluster.node(B).ark("doctor", "data")).contains("may be outdated", "node-a is the latest owner");
+            assertThat(ark("switchover", "data", "--to", "node-b", "--yes", "--force"))
+                    .contains("may be outdated");
+
+            cluster.awaitInService(DATA, A);
+            assertThat(machine(A).run("cat \"$1\"/new* | wc -l", directory(A))).isEqualTo("100");
+            assertThat(disk(B).sectorsWritten()).isEqualTo(written);
+        } finally {
+            reset(B, A);
+        }
     }
 
     @Test
@@ -195,51 +137,10 @@ class FilesystemIT {
         accepted(cluster.node(C), new Command.DeleteResource(logs));
     }
 
-    private void awaitStopped(Tag tag) {
-        eventually()
-                .until(() -> cluster.node(C).snapshot().state().placementOf(tag).phase() == Phase.OUT);
-    }
-
     private void assertTakenOver() throws Exception {
         cluster.awaitInService(DATA, B);
         assertThat(disk(A).isMounted()).isFalse();
         var files = "cd \"$1\"; for n in {1..20}; do echo b >\"b$n\"; done; cat a{1..20} b{1..20} | tr -d '\\n'";
         assertThat(machine(B).run(files, directory(B))).isEqualTo("a".repeat(20) + "b".repeat(20));
-    }
-
-    /** A resource on a new image; returns each node's device. */
-    private Map<NodeId, LoopDevice> create(Tag tag, String below) throws Exception {
-        machine(A).run("mkfs.ext4 -q \"$1\" 32M", image(tag));
-        var devices = new TreeMap<NodeId, LoopDevice>();
-        var parameters = new TreeMap<NodeId, SortedMap<String, String>>();
-        for (var node : machines.keySet()) {
-            var device = LoopDevice.on(image(tag));
-            loops.add(device);
-            devices.put(node, device);
-            var directory = directory(node).resolve(below).toString();
-            parameters.put(node, new TreeMap<>(Map.of("device", device.path(), "directory", directory)));
-        }
-        cluster.create(tag, "filesystem", List.of(A, B), new TreeMap<>(), parameters);
-        return devices;
-    }
-
-    private String ark(String... command) {
-        return cluster.node(C).ark(command);
-    }
-
-    private Path image(Tag tag) {
-        return root.resolve(tag + ".img");
-    }
-
-    private Path directory(NodeId node) {
-        return root.resolve("srv-" + node);
-    }
-
-    private MountNamespace machine(NodeId node) {
-        return Objects.requireNonNull(machines.get(node));
-    }
-
-    private LoopDevice disk(NodeId node) {
-        return Objects.requireNonNull(disks.get(node));
     }
 }

@@ -54,7 +54,7 @@ public final class GuardMain {
         GuardLoop.Surroundings around = new GuardLoop.Surroundings(
                 Boottime::nanos,
                 System::currentTimeMillis,
-                new Release(files),
+                new Release(files, output::log),
                 Freezer.ofControlGroups(),
                 output::answer,
                 output::log,

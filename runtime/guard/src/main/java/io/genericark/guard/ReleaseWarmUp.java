@@ -29,7 +29,7 @@ final class ReleaseWarmUp {
         Path directory = releaseDirectory.resolve(name);
         ReleaseFiles files = new ReleaseFiles(directory);
         files.write(name, new ReleaseSteps(idleSteps(), 0));
-        Release release = new Release(new HeldFiles(files));
+        Release release = new Release(new HeldFiles(files), _ -> {});
         Optional<ProcessMarker> nobody = Optional.of(new ProcessMarker(Release.GUARD, name));
         release.all(nobody, FENCE_MILLIS);
         release.one(nobody, name, FENCE_MILLIS);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -35,11 +36,13 @@ public final class Release {
     private static final Duration LAST_CHECK = Duration.ofSeconds(2);
 
     private final HeldFiles files;
-    private final StepRuns runs = new StepRuns();
+    private final StepRuns runs;
     private final ProcessKiller killer = new ProcessKiller();
 
-    public Release(HeldFiles files) {
+    /** @param log gets what release steps print; it must not block */
+    public Release(HeldFiles files, Consumer<String> log) {
         this.files = files;
+        this.runs = new StepRuns(log);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * One release step as a process, in a session of its own. It is killed only after ten times the declared time, and at least a minute: a
@@ -22,18 +23,19 @@ final class StepProcess {
     private static final long PATIENCE = 10;
     private static final long SHORTEST_LIMIT_MILLIS = 60_000;
     private static final long SLICE_MILLIS = 50;
-    private static final int KEPT_BYTES = 300;
+    private static final int KEPT_BYTES = 8_192;
+    private static final int REPORTED_BYTES = 300;
     private static final Optional<Services> SERVICES = Services.ofMachine();
     private static final Optional<NetworkAdapters> ADAPTERS = NetworkAdapters.ofMachine();
 
     private StepProcess() {}
 
-    /** Runs it to its end; returns what went wrong, if anything did. */
-    static Optional<String> run(List<String> command, long allowedMillis) {
-        return failure(command, allowedMillis).map(why -> String.join(" ", command) + ": " + why);
+    /** Runs it to its end, and logs the last lines that it has printed. Returns what went wrong, if anything did. */
+    static Optional<String> run(List<String> command, long allowedMillis, Consumer<String> log) {
+        return failure(command, allowedMillis, log).map(why -> String.join(" ", command) + ": " + why);
     }
 
-    private static Optional<String> failure(List<String> command, long allowedMillis) {
+    private static Optional<String> failure(List<String> command, long allowedMillis, Consumer<String> log) {
         long limitMillis = Math.max(PATIENCE * allowedMillis, SHORTEST_LIMIT_MILLIS);
         long limit = Boottime.nanos() + limitMillis * 1_000_000;
         byte[] said = new byte[0];
@@ -59,9 +61,9 @@ final class StepProcess {
                 }
             }
             int exit = process.exitValue();
-            return exit == 0
-                    ? Optional.empty()
-                    : Optional.of(("exit " + exit + " " + text(tail(said, process))).strip());
+            said = tail(said, process);
+            new String(said, StandardCharsets.UTF_8).lines().forEach(log);
+            return exit == 0 ? Optional.empty() : Optional.of(("exit " + exit + " " + text(said)).strip());
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
@@ -93,6 +95,7 @@ final class StepProcess {
     }
 
     private static String text(byte[] said) {
-        return new String(said, StandardCharsets.UTF_8).strip();
+        int length = Math.min(said.length, REPORTED_BYTES);
+        return new String(said, said.length - length, length, StandardCharsets.UTF_8).strip();
     }
 }

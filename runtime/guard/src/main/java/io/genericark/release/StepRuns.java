@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepRuns {
     private final Map<String, Run> last = new HashMap<>();
+    private final Consumer<String> log;
+
+    StepRuns(Consumer<String> log) {
+        this.log = log;
+    }
 
     /**
      * One run of a resource's steps.
@@ -35,14 +41,16 @@ final class StepRuns {
         return run;
     }
 
-    private static void perform(Run run, @Nullable Run before) {
+    private void perform(Run run, @Nullable Run before) {
         if (before != null) {
             before.end.join();
         }
         List<String> failures;
         try {
             failures = run.steps.commands().reversed().stream()
-                    .flatMap(command -> StepProcess.run(command, run.allowedMillis).stream())
+                    .flatMap(command -> StepProcess.run(
+                            command, run.allowedMillis, line -> log.accept("release step of " + run.tag + ": " + line))
+                            .stream())
                     .toList();
         } catch (RuntimeException | Error e) {
             failures = List.of(e.toString());

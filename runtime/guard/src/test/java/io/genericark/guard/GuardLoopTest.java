@@ -75,7 +75,7 @@ class GuardLoopTest {
                 new GuardLoop.Surroundings(
                         boottimeNanos::get,
                         () -> boottimeNanos.get() / 1_000_000 + wallAheadMillis.get(),
-                        new Release(new HeldFiles(new ReleaseFiles(directory))),
+                        new Release(new HeldFiles(new ReleaseFiles(directory)), logged::add),
                         new Freezer() {
                             @Override
                             public void freeze(ProcessMarker node) {

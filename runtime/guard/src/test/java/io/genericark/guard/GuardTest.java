@@ -221,6 +221,16 @@ class GuardTest {
     }
 
     @Test
+    void whatAStepPrintsIsLoggedAlthoughItSucceeds() throws Exception {
+        Guard guard = start(LossAction.KILL);
+        new ReleaseFiles(directory.resolve("release")).write("data", steps("uname"));
+
+        guard.close();
+
+        awaitLog("release step of data: Linux");
+    }
+
+    @Test
     void aStepThatAlwaysFailsDoesNotKeepTheNextStartOut() throws Exception {
         Guard earlier = start(LossAction.KILL);
         new ReleaseFiles(directory.resolve("release")).write("vip", steps("false"));

@@ -136,7 +136,11 @@ class Drbd9Test {
         configure(SETTINGS.replace("auto-promote      no;", ""));
         kernel("auto-promote", "yes");
 
-        assertThat(findings()).singleElement().asString().startsWith("warning: ").contains("auto-promote no;");
+        assertThat(findings())
+                .singleElement()
+                .asString()
+                .startsWith("warning: ")
+                .contains("auto-promote no;");
         does("restore");
     }
 

@@ -256,7 +256,8 @@ class OcfCallsTest {
                 Optional.empty(),
                 CheckFacts.NONE,
                 Map.of(),
-                Optional.of(policy));
+                Optional.of(policy),
+                Optional.empty());
     }
 
     private static Duration seconds(long seconds) {

@@ -109,6 +109,7 @@ class PrepareMoveTest {
                 Optional.of(target),
                 CheckFacts.NONE,
                 Map.of(),
+                Optional.empty(),
                 Optional.empty());
         return host.run(kit, KitAction.PREPARE_MOVE, kit, id, facts);
     }

@@ -6,6 +6,7 @@ import io.genericark.api.Ownership;
 import io.genericark.api.Replicable;
 import io.genericark.api.Replicable.Acknowledgers;
 import io.genericark.api.Replicable.Position;
+import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
@@ -46,7 +47,7 @@ class ReplicatedScriptsTest {
             export const position = ctx => ctx.id === 'nothing' ? undefined : JSON.parse(ctx.id);
             export const lead = position;
             export function restore(ctx) {
-              const told = [ctx.owner, ctx.lastOwner, ctx.lastOwnerLost, ctx.cause], r = ctx.replication;
+              const told = [ctx.owner, ctx.lastOwner, ctx.lastOwnerLost ?? ctx.lastOwnerStopped, ctx.cause], r = ctx.replication;
               if (r) told.push(r.term, r.addresses['node-b'], ...r.acknowledgers.nodes, r.acknowledgers.count,
                                r.floor && `${r.floor.epoch} ${r.floor.offset} ${r.floor.identity}`, r.create, r.rebuild);
               throw new Error(`<${told.map(each => each ?? '').join('|')}>`);
@@ -66,7 +67,7 @@ class ReplicatedScriptsTest {
             def lead(ctx):
                 return position(ctx)
             def restore(ctx):
-                told, r = [ctx.owner, ctx.last_owner, ctx.last_owner_lost, ctx.cause], ctx.replication
+                told, r = [ctx.owner, ctx.last_owner, ctx.last_owner_lost or ctx.last_owner_stopped, ctx.cause], ctx.replication
                 if r:
                     told += [r.term, r.addresses['node-b'], *r.acknowledgers.nodes, r.acknowledgers.count,
                              r.floor and f'{r.floor.epoch} {r.floor.offset} {r.floor.identity}', r.create, r.rebuild]
@@ -81,7 +82,7 @@ class ReplicatedScriptsTest {
             """;
 
     private static final String SHELL_RESTORE = """
-            told="$ARK_OWNER|$ARK_LAST_OWNER|$ARK_LAST_OWNER_LOST|$ARK_CAUSE"
+            told="$ARK_OWNER|$ARK_LAST_OWNER|$ARK_LAST_OWNER_LOST$ARK_LAST_OWNER_STOPPED|$ARK_CAUSE"
             if [ -n "$ARK_REPLICATION_TERM" ]; then
               told="$told|$ARK_REPLICATION_TERM|${ARK_REPLICATION_ADDRESSES#node-a=10.0.0.1 node-b=}|$ARK_REPLICATION_ACKNOWLEDGERS"
               told="$told|$ARK_REPLICATION_COUNT|$ARK_REPLICATION_FLOOR|$ARK_REPLICATION_CREATE|$ARK_REPLICATION_REBUILD"
@@ -188,6 +189,16 @@ class ReplicatedScriptsTest {
         Replicable.Context known = replication(Optional.of(new Position("db", 12, 34)));
 
         assertThat(run(kit, KitAction.RESTORE, ClusterFacts.NONE).reason()).contains("<|||start>");
+        ClusterFacts stopped = new ClusterFacts(
+                Ownership.UNKNOWN,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                CheckFacts.NONE,
+                Map.of(),
+                Optional.empty(),
+                Optional.of(Instant.ofEpochMilli(1_798_000_000_456L)));
+        assertThat(run(kit, KitAction.RESTORE, stopped).reason()).contains("<||1798000000456|start>");
         assertThat(run(kit, KitAction.RESTORE, new ClusterFacts(failedOver, Optional.of(known), Optional.empty()))
                         .reason())
                 .contains("<node-a|node-b|1798000000123|failover|13|10.0.0.2|node-b|1|12 34 db|false|true>");

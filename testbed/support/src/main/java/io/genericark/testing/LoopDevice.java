@@ -19,6 +19,12 @@ public record LoopDevice(String path) implements AutoCloseable {
         return Files.exists(Path.of("/sys/fs/ext4").resolve(path.substring("/dev/".length())));
     }
 
+    /** How much the kernel has written to the image through this device. */
+    public long sectorsWritten() throws IOException {
+        var statistics = Path.of("/sys/block", path.substring("/dev/".length()), "stat");
+        return Long.parseLong(Files.readString(statistics).strip().split(" +", -1)[6]);
+    }
+
     @Override
     public void close() throws IOException {
         run("/sbin/losetup", "--detach", path);

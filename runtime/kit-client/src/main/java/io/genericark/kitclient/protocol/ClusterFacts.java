@@ -4,6 +4,7 @@ import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Ownership;
 import io.genericark.api.ReplicaWatcher;
 import io.genericark.api.Replicable;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param target for {@link KitAction#PREPARE_MOVE}, the node that the resource is to move to
  * @param lostNodes the hosts of each lost node of the resource
  * @param timeouts those of the resource's policy; empty outside of a cluster
+ * @param lastOwnerStopped when the resource was taken out of service on its last owner
  */
 public record ClusterFacts(
         Ownership ownership,
@@ -24,12 +26,21 @@ public record ClusterFacts(
         Optional<String> target,
         CheckFacts check,
         Map<String, List<String>> lostNodes,
-        Optional<ActionTimeouts> timeouts) {
+        Optional<ActionTimeouts> timeouts,
+        Optional<Instant> lastOwnerStopped) {
     public static final ClusterFacts NONE = new ClusterFacts(Ownership.UNKNOWN, Optional.empty(), Optional.empty());
 
     /** Creates the facts of a cluster in which no move is prepared and no node is lost, with the default policy. */
     public ClusterFacts(
             Ownership ownership, Optional<Replicable.Context> replication, Optional<ReplicaWatcher.Replica> replica) {
-        this(ownership, replication, replica, Optional.empty(), CheckFacts.NONE, Map.of(), Optional.empty());
+        this(
+                ownership,
+                replication,
+                replica,
+                Optional.empty(),
+                CheckFacts.NONE,
+                Map.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

@@ -3,9 +3,11 @@ package io.genericark.kithost.child;
 import io.genericark.api.KitContext;
 import io.genericark.api.Ownership;
 import io.genericark.api.Replicable;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -18,12 +20,8 @@ final class ClusterVariables {
         Map<String, String> variables = new HashMap<>();
         variables.put("ARK_OWNER", ownership.owner().orElse(""));
         variables.put("ARK_LAST_OWNER", ownership.lastOwner().orElse(""));
-        variables.put(
-                "ARK_LAST_OWNER_LOST",
-                ownership
-                        .lastOwnerLost()
-                        .map(at -> Long.toString(at.toEpochMilli()))
-                        .orElse(""));
+        variables.put("ARK_LAST_OWNER_LOST", millis(ownership.lastOwnerLost()));
+        variables.put("ARK_LAST_OWNER_STOPPED", millis(ctx.lastOwnerStopped()));
         variables.put("ARK_CAUSE", ownership.cause().name().toLowerCase(Locale.ROOT));
         ctx.move().ifPresent(move -> {
             variables.put("ARK_MOVE_SIDE", move.side().name().toLowerCase(Locale.ROOT));
@@ -31,6 +29,10 @@ final class ClusterVariables {
         });
         ctx.replication().ifPresent(replication -> variables.putAll(of(replication)));
         return variables;
+    }
+
+    private static String millis(Optional<Instant> time) {
+        return time.map(at -> Long.toString(at.toEpochMilli())).orElse("");
     }
 
     private static Map<String, String> of(Replicable.Context replication) {

@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -200,6 +201,11 @@ final class ActionContext implements HostContext {
     @Override
     public long epoch() {
         return request.epoch();
+    }
+
+    @Override
+    public Optional<Instant> lastOwnerStopped() {
+        return request.facts().lastOwnerStopped();
     }
 
     @Override

@@ -309,6 +309,9 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         facts.put(
                 "lastOwnerLost",
                 ownership.lastOwnerLost().map(Instant::toEpochMilli).orElse(null));
+        facts.put(
+                "lastOwnerStopped",
+                ctx.lastOwnerStopped().map(Instant::toEpochMilli).orElse(null));
         facts.put("cause", ownership.cause().name().toLowerCase(Locale.ROOT));
         facts.put("replication", ctx.replication().orElse(null));
         facts.put(

@@ -89,6 +89,7 @@
     owner: cluster.owner ?? null,
     lastOwner: cluster.lastOwner ?? null,
     lastOwnerLost: cluster.lastOwnerLost ?? null,
+    lastOwnerStopped: cluster.lastOwnerStopped ?? null,
     cause: cluster.cause,
     replication: cluster.replication ?? null,
     move: cluster.move ?? null,

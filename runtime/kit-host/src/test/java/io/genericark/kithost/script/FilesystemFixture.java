@@ -50,7 +50,13 @@ abstract class FilesystemFixture {
 
     final LoopDevice newDisk(String type) throws Exception {
         Path image = scratch.resolve("image-" + disks.size());
-        machine.run("truncate -s 320M \"$1\"; \"mkfs.$2\" -q \"$1\"", image, type); // sparse; xfs needs 300 MB
+        String eager = type.equals("ext4") ? "-E lazy_itable_init=0" : ""; // or an idle mount would write
+        machine.run(
+                "truncate -s 320M \"$1\"; \"mkfs.$2\" -q $3 \"$1\"", image, type, eager); // sparse; xfs needs 300 MB
+        return deviceOn(image);
+    }
+
+    final LoopDevice deviceOn(Path image) throws Exception {
         disks.add(LoopDevice.on(image));
         return disks.getLast();
     }
@@ -66,6 +72,12 @@ abstract class FilesystemFixture {
 
     static void succeeds(KitFiles resource, String action) throws Exception {
         assertThat(resource.run(action)).as(action).isEqualTo(FINE);
+    }
+
+    /** Succeeds, and may say what it has signalled and unmounted. */
+    static void releases(KitFiles resource, String action) throws Exception {
+        Ending ending = resource.run(action);
+        assertThat(ending.exitCode()).as(action + ": " + ending.said()).isZero();
     }
 
     static void fails(KitFiles resource, String action, String... parts) throws Exception {

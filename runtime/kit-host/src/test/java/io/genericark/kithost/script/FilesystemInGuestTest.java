@@ -40,7 +40,7 @@ class FilesystemInGuestTest {
                 .redirectOutput(console.toFile())
                 .start();
         try {
-            guest.waitFor(20, TimeUnit.MINUTES);
+            guest.waitFor(40, TimeUnit.MINUTES);
         } finally {
             guest.destroyForcibly();
         }

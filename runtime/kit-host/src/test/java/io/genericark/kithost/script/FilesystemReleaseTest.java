@@ -20,20 +20,20 @@ class FilesystemReleaseTest extends FilesystemFixture {
     @ParameterizedTest
     @EnumSource
     void removeReleasesTheDiskAndEndsOnlyItsUsers(DiskHolder holder) throws Exception {
-        releases("remove", holder);
+        releasesDespite("remove", holder);
     }
 
     @ParameterizedTest
     @EnumSource
     void theReleaseStepDoesTheSame(DiskHolder holder) throws Exception {
-        releases("letgo", holder);
+        releasesDespite("letgo", holder);
     }
 
-    private void releases(String action, DiskHolder holder) throws Exception {
+    private void releasesDespite(String action, DiskHolder holder) throws Exception {
         succeeds(data, "restore");
         Process process = holder.start(machine, directory, scratch);
 
-        succeeds(data, action);
+        releases(data, action);
 
         assertThat(disk.isMounted()).isFalse();
         assertThat(DiskHolder.wasRunning(process)).isEqualTo(!holder.isUser());
@@ -51,7 +51,7 @@ class FilesystemReleaseTest extends FilesystemFixture {
         succeeds(resource, "restore");
         Process process = holder.start(machine, directory, scratch);
 
-        succeeds(resource, "remove");
+        releases(resource, "remove");
 
         assertThat(machine.run("find /sys/fs/btrfs -name \"${1##*/}\"", btrfs)).isEmpty();
         assertThat(DiskHolder.wasRunning(process)).isEqualTo(!holder.isUser());
@@ -70,7 +70,7 @@ class FilesystemReleaseTest extends FilesystemFixture {
         fails(data, "standbyCheck", named);
 
         assertThat(DiskHolder.wasRunning(holder)).isTrue();
-        succeeds(data, "letgo");
+        releases(data, "letgo");
         assertThat(disk.isMounted()).isFalse();
     }
 
@@ -85,7 +85,7 @@ class FilesystemReleaseTest extends FilesystemFixture {
 
         assertThat(isMounted(directory)).isFalse();
         machine.run("umount \"$1\"", elsewhere);
-        succeeds(data, "letgo");
+        releases(data, "letgo");
     }
 
     @Test
@@ -107,12 +107,12 @@ class FilesystemReleaseTest extends FilesystemFixture {
         Process user = machine.start("cd \"$1\"; " + WAITS, second);
         DiskHolder.PRIVATE_NAMESPACE.start(machine, directory, scratch);
 
-        succeeds(data, "remove");
+        releases(data, "remove");
         succeeds(data, "standbyCheck");
         succeeds(other, "quickCheck");
         assertThat(DiskHolder.wasRunning(user)).isTrue();
 
-        succeeds(other, "remove");
+        releases(other, "remove");
         assertThat(disk.isMounted()).isFalse();
     }
 
@@ -126,7 +126,7 @@ class FilesystemReleaseTest extends FilesystemFixture {
         LoopDevice snapshot = newDisk("ext4");
         machine.run("ln -sf \"$1\" \"$2\"; mkdir \"$3\"; mount \"$1\" \"$3\"", snapshot, name, scratch.resolve("mnt"));
 
-        succeeds(named, "letgo");
+        releases(named, "letgo");
 
         assertThat(disk.isMounted()).isFalse();
         assertThat(snapshot.isMounted()).isTrue();
@@ -142,7 +142,7 @@ class FilesystemReleaseTest extends FilesystemFixture {
         machine.run("mount -t tmpfs cache \"$1/www/cache\"", directory);
         Process user = machine.start("cd \"$1/www\"; " + WAITS, directory);
 
-        succeeds(bind, "remove");
+        releases(bind, "remove");
 
         assertThat(isMounted(target)).isFalse();
         assertThat(isMounted(directory.resolve("www/cache"))).isTrue();
@@ -159,8 +159,8 @@ class FilesystemReleaseTest extends FilesystemFixture {
         DiskHolder.BIND_MOUNT.start(machine, directory, scratch);
         Process container = DiskHolder.USER_NAMESPACE.start(machine, directory, scratch);
 
-        succeeds(bind, "remove");
-        succeeds(data, "remove");
+        releases(bind, "remove");
+        releases(data, "remove");
 
         assertThat(disk.isMounted()).isFalse();
         assertThat(DiskHolder.wasRunning(container)).isTrue();
@@ -178,7 +178,7 @@ class FilesystemReleaseTest extends FilesystemFixture {
         machine.start("exec unshare -m --propagation unchanged bash -c '" + WAITS + "'");
         Process user = machine.start("cd \"$1/pts\"; " + WAITS, original);
 
-        succeeds(data, "remove");
+        releases(data, "remove");
 
         assertThat(disk.isMounted()).isFalse();
         assertThat(isMounted(original.resolve("pts"))).isTrue();
@@ -193,7 +193,7 @@ class FilesystemReleaseTest extends FilesystemFixture {
         succeeds(data, "restore");
         DiskHolder.USED_BIND_MOUNT.start(machine, directory, scratch);
 
-        succeeds(data, "letgo");
+        releases(data, "letgo");
 
         assertThat(Files.readString(Path.of("/proc/" + container.pid() + "/mountinfo")))
                 .contains(" tmpfs own ");
@@ -208,7 +208,7 @@ class FilesystemReleaseTest extends FilesystemFixture {
         succeeds(memory, "restore");
         Process process = holder.start(machine, directory, scratch);
 
-        succeeds(memory, "remove");
+        releases(memory, "remove");
 
         assertThat(isMounted(directory)).isFalse();
         assertThat(DiskHolder.wasRunning(process)).isFalse();
@@ -238,7 +238,7 @@ class FilesystemReleaseTest extends FilesystemFixture {
         DiskHolder.BIND_MOUNT.start(machine, directory, scratch);
 
         succeeds(data, "quickCheck");
-        succeeds(data, "letgo");
+        releases(data, "letgo");
 
         assertThat(disk.isMounted()).isFalse();
     }

@@ -31,6 +31,14 @@ record KitFiles(String tag, Map<String, String> parameters, List<String> prefix)
         return new KitFiles(tag, changed, prefix);
     }
 
+    /** With these variables in the environment of every action. */
+    KitFiles told(Map<String, String> variables) {
+        List<String> longer = new ArrayList<>(prefix);
+        longer.add("env");
+        variables.forEach((name, value) -> longer.add(name + "=" + value));
+        return new KitFiles(tag, parameters, longer);
+    }
+
     Ending run(String action) throws IOException, InterruptedException {
         return run(action, Map.of());
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The kernel's NFS client, in a QEMU guest, keeps its open file and its lock while the server moves. Each node has its own host name, run
- * directory and device number for the disk.
+ * directory and device number for the disk, which the kit {@code filesystem} mounts.
  */
 @Tag("long")
 class NfsServerFailoverTest {
@@ -63,7 +63,10 @@ class NfsServerFailoverTest {
     @TempDir
     private Path directory;
 
-    private record Node(String device, ContractContext resource) {}
+    private String lastOwner = "";
+    private int epoch;
+
+    private record Node(String name, String device, ContractContext resource) {}
 
     @Test
     void aClientKeepsItsLockOverASwitchoverACrashAndASecondMoveInTheGracePeriod() throws Exception {
@@ -85,6 +88,14 @@ class NfsServerFailoverTest {
                     .start();
             awaitLockedWrites(client);
 
+            shell("mkdir forgotten; mount -o ro,norecovery,nouuid " + b.device() + " forgotten");
+            stop(a);
+            assertThat(takeDisk(b).said()).contains("may be outdated");
+            assertThat(disk(b).run("remove").exitCode()).isZero();
+            start(a);
+            awaitLockedWrites(client);
+            shell("umount forgotten");
+
             stop(a);
             start(b);
             awaitLockedWrites(client);
@@ -103,7 +114,10 @@ class NfsServerFailoverTest {
             }
             kit.remove(a.resource());
             kit.remove(b.resource());
-            shell("! mountpoint -q disk || umount disk; losetup -d " + a.device() + " " + b.device());
+            shell("! mountpoint -q forgotten || umount forgotten");
+            disk(a).run("letgo");
+            disk(b).run("letgo");
+            shell("losetup -d " + a.device() + " " + b.device());
         }
     }
 
@@ -133,17 +147,41 @@ class NfsServerFailoverTest {
                 port,
                 "program",
                 program.toString());
-        return new Node(device, ContractContext.open(kit, "nfs", parameters));
+        return new Node(name, device, ContractContext.open(kit, "nfs", parameters));
     }
 
     private void start(Node node) throws Exception {
-        shell("mount " + node.device() + " disk");
+        assertThat(takeDisk(node)).isEqualTo(new KitFiles.Ending(0, ""));
+        lastOwner = node.name();
         kit.restore(node.resource().within(Duration.ofMinutes(1)));
     }
 
+    private KitFiles.Ending takeDisk(Node node) throws Exception {
+        epoch++;
+        return disk(node).run("restore");
+    }
+
+    private KitFiles disk(Node node) {
+        return new KitFiles(
+                        "nfs-" + port + node.name(), Map.of("device", node.device(), "directory", directory + "/disk"))
+                .told(Map.of(
+                        "ARK_NODE",
+                        node.name(),
+                        "ARK_OWNER",
+                        node.name(),
+                        "ARK_LAST_OWNER",
+                        lastOwner,
+                        "ARK_CAUSE",
+                        "switchover",
+                        "ARK_EPOCH",
+                        Integer.toString(epoch)));
+    }
+
+    /** A backup has just frozen the disk. */
     private void stop(Node node) throws Exception {
         kit.remove(node.resource().within(Duration.ofMinutes(1)));
-        shell("umount disk");
+        shell("fsfreeze --freeze disk");
+        assertThat(disk(node).run("remove")).isEqualTo(new KitFiles.Ending(0, "thawed " + directory + "/disk"));
     }
 
     private void awaitLockedWrites(Process client) throws Exception {

@@ -65,6 +65,7 @@ public final class ReadinessScheduler {
     private final Map<Tag, Result> results = new HashMap<>();
     private final SequencedSet<Tag> toRehearse = new LinkedHashSet<>();
     private final SequencedSet<Tag> toPreflight = new LinkedHashSet<>();
+    private final Set<Tag> placedHere = new TreeSet<>();
     private @Nullable Tag rehearsing;
     private boolean isWorking;
     private ZonedDateTime lastTick;
@@ -127,6 +128,7 @@ public final class ReadinessScheduler {
         lastTick = now;
         results.keySet().retainAll(own.keySet());
         results.keySet().forEach(this::report);
+        checkWhatHasLeft(own);
         if (!isWorking) {
             for (var resource : own.values()) {
                 if (log.isOpen(resource.tag()) && isDue(resource)) {
@@ -137,6 +139,19 @@ public final class ReadinessScheduler {
             }
         }
         start();
+    }
+
+    /** A release may leave something behind, such as a container without its volume. Only kits that look at this node alone are asked. */
+    private void checkWhatHasLeft(Map<Tag, Resource> own) {
+        var state = outside.state();
+        placedHere.retainAll(own.keySet());
+        own.forEach((tag, resource) -> {
+            if (self.equals(state.placementOf(tag).owner())) {
+                placedHere.add(tag);
+            } else if (placedHere.remove(tag) && StandbyPreflights.isDeclaredStandalone(resource, outside.kits())) {
+                toPreflight.add(tag);
+            }
+        });
     }
 
     private boolean isDue(Resource resource) {

@@ -34,6 +34,12 @@ public final class StandbyPreflights {
                 .allMatch(child -> state.statusOf(child, node).state().inService());
     }
 
+    static boolean isDeclaredStandalone(Resource resource, List<KitInfo> kits) {
+        return kit(resource, kits)
+                .filter(kit -> kit.abilities().contains(Ability.STANDALONE_PREFLIGHT))
+                .isPresent();
+    }
+
     static boolean usesAws(Resource resource, List<KitInfo> kits) {
         return kit(resource, kits).filter(kit -> !kit.policy().isEmpty()).isPresent();
     }

@@ -52,7 +52,8 @@ final class KitFacts {
                 PlannedMoves.target(state, tag).map(NodeId::value),
                 check(state, resource),
                 lostNodes(settings, state, resource),
-                Optional.of(timeouts(resource.policy())));
+                Optional.of(timeouts(resource.policy())),
+                ended(state, tag, LastOwner.Ending.STOPPED));
     }
 
     private static CheckFacts check(ClusterState state, Resource resource) {
@@ -123,9 +124,14 @@ final class KitFacts {
         return new Ownership(
                 owner.map(NodeId::value),
                 last.map(known -> known.node().value()),
-                last.filter(known -> known.ending() == LastOwner.Ending.FAILED)
-                        .map(known -> Instant.ofEpochMilli(known.endedMillis())),
+                ended(state, tag, LastOwner.Ending.FAILED),
                 last.map(known -> cause(known, owner)).orElse(Ownership.Cause.START));
+    }
+
+    private static Optional<Instant> ended(ClusterState state, Tag tag, LastOwner.Ending how) {
+        return Optional.ofNullable(state.lastOwners().get(tag))
+                .filter(last -> last.ending() == how)
+                .map(last -> Instant.ofEpochMilli(last.endedMillis()));
     }
 
     private static Ownership.Cause cause(LastOwner last, Optional<NodeId> owner) {

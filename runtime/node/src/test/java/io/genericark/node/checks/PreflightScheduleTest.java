@@ -92,6 +92,25 @@ class PreflightScheduleTest implements StrictCheckPort {
     }
 
     @Test
+    void aStandalonePreflightRunsWhenItsResourceHasLeftThisNode() throws InterruptedException {
+        create(WEB, "share", Map.of(B, 1));
+        for (var tag : List.of(VIP, WEB)) {
+            apply(new Command.Restore(tag, B));
+        }
+        monitor.tick();
+        examined.clear();
+
+        for (var tag : List.of(VIP, WEB)) {
+            apply(new Command.Remove(tag));
+            apply(new Command.Released(B, 1, state.placementOf(tag).epoch(), tag));
+        }
+        monitor.tick();
+        monitor.tick();
+
+        assertThat(examined).containsExactly(WEB);
+    }
+
+    @Test
     void whatIsWrongIsToldAndLookedAtAgainSooner() throws InterruptedException {
         findings = List.of(FINE, DENIED);
         monitor.tick();

@@ -2,6 +2,7 @@ package io.genericark.shell.command.common;
 
 import io.genericark.admin.AdminReply.Inspected;
 import io.genericark.admin.AdminRequest.Inspect;
+import io.genericark.admin.AdminRequest.InspectOn;
 import io.genericark.admin.AdminRequest.Inspection;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
@@ -38,6 +39,14 @@ public final class Inspections {
         var kit = KitCheck.find(ark.node().kitsToUse(name), name);
         KitCheck.requireAbility(kit, inspection.name(), tag, cannot);
         return ark.node().inspect(new Inspect(tag, inspection));
+    }
+
+    /** Runs an inspection of a resource on any node. Blocks until the kit has answered. */
+    public static Inspected askOn(Ark ark, ClusterSnapshot snapshot, NodeId node, Tag tag, Inspection inspection)
+            throws InterruptedException {
+        return node.equals(snapshot.report().node())
+                ? ark.node().inspect(new Inspect(tag, inspection))
+                : RemoteChecks.await(ark, new InspectOn(node, RemoteChecks.newId(), tag, inspection), Inspected.class);
     }
 
     /** What the kit of a resource observes from the node that answers, as the text of a file. */

@@ -147,6 +147,7 @@ public record Plans(Ark ark) {
     public int print(ClusterSnapshot snapshot, Command.Switchover command) {
         var plan = of(snapshot, command);
         var writes = new VipMoves(ark).check(snapshot, command);
+        new DiskHolders(ark).warn(snapshot, List.of(command));
         return print(
                 snapshot,
                 command,
@@ -217,6 +218,7 @@ public record Plans(Ark ark) {
         if (steps.stream().anyMatch(s -> s.kind() == Step.Kind.REMOVE)) {
             ark.printErr((PlanText.of(steps, ark.page()) + new VipMoves(ark).text(writes)).stripTrailing());
             warn(snapshot, commands);
+            new DiskHolders(ark).warn(snapshot, commands);
             ask("Continue?");
         }
     }

@@ -1,6 +1,5 @@
 package io.genericark.shell.command.status;
 
-import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Examined;
 import io.genericark.admin.AdminReply.Inspected;
 import io.genericark.admin.AdminRequest;
@@ -11,21 +10,15 @@ import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.RemoteChecks;
 import io.genericark.shell.command.completion.NodeNames;
-import io.genericark.shell.session.CommandFailure;
-import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option {@code --node} of checks: runs them on that node, or on the one that answers. */
 public final class CheckedNode {
-    private static final long ASK_EVERY_MILLIS = 200;
-    /** How many requests in a row may go unanswered, because a busy node may miss one. */
-    private static final int ATTEMPTS = 3;
-
     @Option(
             names = "--node",
             paramLabel = "NODE",
@@ -56,9 +49,7 @@ public final class CheckedNode {
     public Inspected inspect(Ark ark, ClusterSnapshot snapshot, Tag tag, Inspection inspection)
             throws InterruptedException {
         Lookup.resource(snapshot, tag);
-        return isLocal(snapshot)
-                ? ark.node().inspect(new AdminRequest.Inspect(tag, inspection))
-                : await(ark, new AdminRequest.InspectOn(in(snapshot), newId(), tag, inspection), Inspected.class);
+        return Inspections.askOn(ark, snapshot, in(snapshot), tag, inspection);
     }
 
     /** Runs an inspection that not every kit has; {@code cannot} says what a kit without it cannot do. */
@@ -78,31 +69,7 @@ public final class CheckedNode {
     public Examined examine(Ark ark, ClusterSnapshot snapshot, AdminRequest.Scope scope) throws InterruptedException {
         return isLocal(snapshot)
                 ? ark.node().examine(new AdminRequest.Examine(scope))
-                : await(ark, new AdminRequest.ExamineOn(in(snapshot), newId(), scope), Examined.class);
-    }
-
-    private static String newId() {
-        return UUID.randomUUID().toString();
-    }
-
-    /** Repeats a request until the check is no longer pending. It needs no limit, because the node ends each check at its timeout. */
-    private static <T extends AdminReply> T await(Ark ark, AdminRequest.ToNode request, Class<T> expected)
-            throws InterruptedException {
-        var missed = 0;
-        while (true) {
-            try {
-                var reply = ark.node().order(request, AdminReply.class);
-                if (!(reply instanceof AdminReply.Pending)) {
-                    return expected.cast(reply);
-                }
-                missed = 0;
-            } catch (CommandFailure e) {
-                missed++;
-                if (e.exit() != Exit.UNREACHABLE || missed == ATTEMPTS) {
-                    throw e;
-                }
-            }
-            ark.console().time().pause(ASK_EVERY_MILLIS);
-        }
+                : RemoteChecks.await(
+                        ark, new AdminRequest.ExamineOn(in(snapshot), RemoteChecks.newId(), scope), Examined.class);
     }
 }

@@ -59,7 +59,8 @@ final class PlannedCluster implements NodeAccess.Transport {
         }
         var changesNothing = request instanceof AdminRequest.Kits
                 || request instanceof AdminRequest.OneKit
-                || (request instanceof AdminRequest.Inspect && inspections == Inspections.RUN);
+                || ((request instanceof AdminRequest.Inspect || request instanceof AdminRequest.InspectOn)
+                        && inspections == Inspections.RUN);
         return changesNothing
                 ? node.forward(request)
                 : new AdminReply.Failed(Failure.UNAVAILABLE, Message.of("a plan does not ask this"));
