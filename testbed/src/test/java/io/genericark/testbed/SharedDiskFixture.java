@@ -125,14 +125,17 @@ abstract class SharedDiskFixture {
         return loops.getLast();
     }
 
-    /** Mounts the disk by hand on the standby. The owner is frozen meanwhile, and nothing updates access times, so that this alone damages nothing. */
+    /**
+     * Mounts the disk by hand on the standby, so that this alone damages nothing: the owner is frozen meanwhile, and ext4 does not read
+     * ahead. It would take the owner's later bitmaps for corrupt, and write that to the superblock.
+     */
     final void forgetMountOn(NodeId standby, NodeId owner) throws Exception {
         isMountForgotten = true;
         whileFrozen(
                 owner,
                 () -> machine(standby)
                         .run(
-                                "mkdir -p \"$2\"; mount -o noatime \"$1\" \"$2\"; sync -f \"$2\"",
+                                "mkdir -p \"$2\"; mount -o no_prefetch_block_bitmaps \"$1\" \"$2\"; sync -f \"$2\"",
                                 disk(standby),
                                 directory(standby)));
     }
