@@ -39,6 +39,11 @@ final class EarlierBuild {
     static final List<String> SHELL =
             List.of("shell", "runtime/kit-tools", "runtime/alert-sender", "plugins/aws-support");
 
+    /** The same for 0.4.0 and later. */
+    static final List<String> LATER_SHELL = Stream.concat(
+                    SHELL.stream(), Stream.of("runtime/aws-support", "plugins/vip-routing", "shell/importers"))
+            .toList();
+
     /** What these builds report as their version, as every build did until release 0.2.0. */
     static final String VERSION = "0.1.0-SNAPSHOT";
 

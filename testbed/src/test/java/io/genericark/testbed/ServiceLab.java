@@ -8,6 +8,7 @@ import io.genericark.process.Signals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -80,12 +81,16 @@ final class ServiceLab implements AutoCloseable {
                 *) pid=$(cat "$1.pid" 2>/dev/null) && grep -qs "$1" "/proc/$pid/cmdline" ;;
               esac
             }
+            note_start() {
+              for other in node-a node-b; do
+                if [ $other != "$node" ] && [ "$kind" != route ] && runs "LAB/state/$tag.$other"; then touch "LAB/state/$tag.twice"; fi
+              done
+            }
             case $1 in
               runs) runs "$it" ;;
+              note-start) note_start ;;
               start)
-                for other in node-a node-b; do
-                  if [ $other != "$node" ] && [ "$kind" != route ] && runs "LAB/state/$tag.$other"; then touch "LAB/state/$tag.twice"; fi
-                done
+                note_start
                 case $kind in mount | repairing | route | container | loose)
                   [ ! -e "$it.START_FAILS" ] || { echo "FATAL: cannot open the database" >&2; exit 1; }
                 esac
@@ -124,11 +129,22 @@ final class ServiceLab implements AutoCloseable {
             esac
             """;
 
-    /** A start that fails ends when it is first checked, so ark sees its process however busy the machine is. */
+    /**
+     * The second argument says how it takes SIGTERM. A start that fails ends when it is first checked, so ark sees its process however busy
+     * the machine is. A service that has nothing to do waits on a pipe, so that hundreds cost no CPU time.
+     */
     private static final String SERVICE = """
             [ ! -e "$1.START_FAILS" ] || echo "FATAL: cannot open the database"
-            [ "${2:-}" != flush ] || trap 'trap - TERM; sleep 3; touch "$1.flushed"; exit' TERM
+            case ${2:-} in
+              flush) trap 'trap - TERM; sleep 3; touch "$1.flushed"; exit' TERM ;;
+              saves-in-*) trap 'trap "" TERM; sleep "${2##*-}"; touch "$1.flushed"; exit' TERM ;;
+              ignores-term) trap '' TERM ;;
+              *) trap ': >"$1.flushed"; exit' TERM ;;
+            esac
+            [ "${2:-}" != warms-up ] || : >"$1.SICK"
             echo $$ >"$1.pid"
+            [ "${2:-}" != warms-up ] || { sleep 5; rm "$1.SICK"; }
+            [ "${2:-}" = heartbeat ] || [ -e "$1.START_FAILS" ] || while :; do read -r _ <>LAB/idle; done
             until [ -e "$1.asked" ]; do
               [ -e "$1.START_FAILS" ] || : >"$1.beat"
               sleep 1
@@ -218,7 +234,9 @@ final class ServiceLab implements AutoCloseable {
         program(lab.resolve("ctl"), CTL);
         program(lab.resolve("service"), SERVICE);
         Debian.must(List.of("mkfifo", lab.resolve("engine").toString()));
-        engine = new ProcessBuilder("sh", "-c", "while read -r it; do sh service \"$it\" </dev/null & done <>engine")
+        Debian.must(List.of("mkfifo", "-m", "666", lab.resolve("idle").toString()));
+        engine = new ProcessBuilder(
+                        "sh", "-c", "while read -r it how; do sh service \"$it\" \"$how\" </dev/null & done <>engine")
                 .directory(lab.toFile())
                 .inheritIO()
                 .start();
@@ -226,6 +244,16 @@ final class ServiceLab implements AutoCloseable {
 
     /** Gives the node all kits. */
     void install(TestNode node) throws IOException {
+        installScripts(node);
+        var jar = lab.resolve("jar.jar");
+        if (!Files.exists(jar)) {
+            Files.copy(SleeperJar.compile(lab, "jar", "1.0.0", filled(JAR)), jar);
+        }
+        Files.copy(jar, node.home().resolve("plugins/jar.jar"));
+    }
+
+    /** Gives the node all kits but the jar, which needs the plugin-api of this build. */
+    void installScripts(TestNode node) throws IOException {
         var scripts = node.home().resolve("scripts");
         Files.writeString(scripts.resolve("throwing.js"), filled(THROWING));
         Files.writeString(scripts.resolve("returning.js"), filled(RETURNING));
@@ -240,18 +268,14 @@ final class ServiceLab implements AutoCloseable {
         program(
                 node.home().resolve("ocf/resource.d/lab/Service"),
                 AGENT.replace("NODE", node.id().value()));
-        var jar = lab.resolve("jar.jar");
-        if (!Files.exists(jar)) {
-            Files.copy(SleeperJar.compile(lab, "jar", "1.0.0", filled(JAR)), jar);
-        }
-        Files.copy(jar, node.home().resolve("plugins/jar.jar"));
     }
 
-    private String filled(String text) {
+    /** With the paths of this lab for {@code LAB} and {@code CTL}. */
+    String filled(String text) {
         return text.replace("CTL", "LAB/ctl").replace("LAB", lab.toString());
     }
 
-    private void program(Path file, String text) throws IOException {
+    void program(Path file, String text) throws IOException {
         Files.createDirectories(file.resolveSibling(""));
         Files.setPosixFilePermissions(
                 Files.writeString(file, filled(text)), PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -259,13 +283,20 @@ final class ServiceLab implements AutoCloseable {
 
     // ---- the truth ------------------------------------------------------------------------------------------------
 
+    /** What {@code ctl runs} says, but without starting a process, which takes up to a second on a busy machine. */
     boolean runs(Tag tag, NodeId node) {
-        return ctl("runs", tag, node) == 0;
+        return Files.exists(file(tag, node, "file"))
+                || read(lab.resolve("state/" + tag + ".target")).equals(node.value())
+                || pid(tag, node).isPresent();
     }
 
     /** Whether it was ever started while it ran on the other node. */
     boolean ranTwice(Tag tag) {
         return Files.exists(lab.resolve("state/" + tag + ".twice"));
+    }
+
+    boolean hangs(Tag tag, NodeId node) {
+        return Files.exists(file(tag, node, Flag.HUNG.name()));
     }
 
     boolean hasFlushed(Tag tag, NodeId node) {
@@ -296,26 +327,38 @@ final class ServiceLab implements AutoCloseable {
         eventually().until(() -> runs(tag, node));
     }
 
-    private Optional<Long> pid(Tag tag, NodeId node) throws IOException {
-        var file = file(tag, node, "pid");
-        return Files.exists(file) && runs(tag, node)
-                ? Optional.of(Long.valueOf(Files.readString(file).strip()))
-                : Optional.empty();
+    /** Empty if no process of it runs there. */
+    Optional<Long> pid(Tag tag, NodeId node) {
+        return Optional.of(read(file(tag, node, "pid")))
+                .filter(text -> !text.isEmpty())
+                .map(Long::valueOf)
+                .filter(pid -> ProcFiles.commandLine(pid)
+                        .contains(lab.resolve("state/" + tag + "." + node).toString()));
+    }
+
+    /** Empty if the file is missing. */
+    private static String read(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (NoSuchFileException e) {
+            return "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Path file(Tag tag, NodeId node, String ending) {
         return lab.resolve("state/" + tag + "." + node + "." + ending);
     }
 
-    private int ctl(String verb, Tag tag, NodeId node) {
+    private void ctl(String verb, Tag tag, NodeId node) {
         try {
-            return new ProcessBuilder(lab.resolve("ctl").toString(), verb, tag.value(), node.value())
+            new ProcessBuilder(lab.resolve("ctl").toString(), verb, tag.value(), node.value())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start()
                     .onExit()
-                    .join()
-                    .exitValue();
+                    .join();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -328,7 +371,7 @@ final class ServiceLab implements AutoCloseable {
         try (var files = Files.newDirectoryStream(lab.resolve("state"), "*.pid")) {
             for (var file : files) {
                 var name = String.valueOf(file.getFileName()).split("\\.", -1);
-                ctl("kill", new Tag(name[0]), new NodeId(name[1]));
+                pid(new Tag(name[0]), new NodeId(name[1])).ifPresent(pid -> Signals.process(pid, Signals.Signal.KILL));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -51,6 +51,7 @@ final class TestNode {
     private final Map<String, String> variables = new HashMap<>();
     private @Nullable Process process;
     private boolean isKilled;
+    private boolean hasOwnSession;
 
     TestNode(NodeId id, String cluster, Path home) {
         this.id = id;
@@ -124,6 +125,14 @@ final class TestNode {
         machine = List.copyOf(command);
     }
 
+    /**
+     * From its next start on it leads a session, as under systemd. In the test's session, its priority leaves its kit-host hardly any of the
+     * share that this session gets of a busy machine.
+     */
+    void runInOwnSession() {
+        hasOwnSession = true;
+    }
+
     /** From its next start on, the node is started by the launcher of this installation. */
     void runInstalled(Path ark) {
         launcher = Optional.of(ark);
@@ -169,6 +178,9 @@ final class TestNode {
             command.subList(0, command.indexOf("agent")).clear();
             command.addFirst(ark.toString());
         });
+        if (hasOwnSession) {
+            command.addFirst("setsid");
+        }
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()));

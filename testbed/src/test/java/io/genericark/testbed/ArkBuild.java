@@ -1,0 +1,80 @@
+package io.genericark.testbed;
+
+import io.genericark.demo.cluster.Installation;
+import io.genericark.shell.command.NodeCommandClient;
+import io.genericark.shell.interactive.LineRunner;
+import io.genericark.shell.session.Console;
+import io.genericark.shell.session.Time;
+import io.genericark.testing.ChildEnvironment;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * This build or a release: what a node runs, and the {@code ark} that an operator types.
+ *
+ * @param classPath empty for this build
+ */
+record ArkBuild(Optional<String> classPath) {
+    static final ArkBuild PRESENT = new ArkBuild(Optional.empty());
+
+    /** The columns of {@code comparison/results.txt}. */
+    static final List<String> RELEASES = List.of("0.4.0", "0.5.0");
+
+    private static final Map<String, String> COMMITS = Map.of("0.4.0", "d8bd0faf", "0.5.0", "f4c041d55");
+
+    /** @param errors what it has written to standard error */
+    record Result(int exitCode, String output, String errors) {}
+
+    /** The built checkout that the property {@code ark.release.VERSION} names, or else one that is compiled in this directory. */
+    static ArkBuild release(String version, Path directory) throws IOException, InterruptedException {
+        var checkout = System.getProperty("ark.release." + version);
+        if (checkout != null) {
+            return new ArkBuild(
+                    Optional.of(new Installation(Path.of(checkout), Path.of(checkout, "build", "dist")).classPath()));
+        }
+        var commit = Objects.requireNonNull(COMMITS.get(version), "the releases are " + RELEASES);
+        return new ArkBuild(Optional.of(
+                EarlierBuild.classPath(commit, Files.createDirectories(directory), EarlierBuild.LATER_SHELL)));
+    }
+
+    /** Runs a line as {@code ark} does: the node runs an everyday command, and this version's shell any other. */
+    Result run(TestNode node, String line) throws IOException, InterruptedException {
+        var output = new StringWriter();
+        var errors = new StringWriter();
+        var console = Console.plain(new PrintWriter(output, true), new PrintWriter(errors, true), Time.SYSTEM);
+        var variables = Map.of("ARK_SOCKET", node.adminSocket().toString());
+        var byNode = NodeCommandClient.run(console, variables, List.of(line.split(" ", -1)));
+        if (byNode.isEmpty() && classPath.isPresent()) {
+            return runInProcessOfItsOwn(node, line, variables);
+        }
+        var exitCode = byNode.orElseGet(() -> new LineRunner(console, variables).run(line));
+        return new Result(exitCode, output.toString(), errors.toString());
+    }
+
+    private Result runInProcessOfItsOwn(TestNode node, String line, Map<String, String> variables)
+            throws IOException, InterruptedException {
+        var script = Files.writeString(node.home().resolve("command.ark"), line + "\n");
+        var errors = node.home().resolve("command.err");
+        var command =
+                new ArrayList<>(List.of(Installation.ofThisProcess().java().toString()));
+        command.addAll(Installation.FLAGS);
+        var archive = node.home().resolve("shell.jsa"); // halves the time of each later command
+        command.addAll(
+                List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off:stderr"));
+        command.addAll(List.of("-cp", classPath.orElseThrow(), "io.genericark.shell.ArkMain", "-f", script.toString()));
+        var builder = new ProcessBuilder(command).redirectError(errors.toFile());
+        ChildEnvironment.clean(builder).putAll(variables);
+        var process = builder.start();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Result(process.waitFor(), output, Files.readString(errors));
+    }
+}

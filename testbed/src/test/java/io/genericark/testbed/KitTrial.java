@@ -1,0 +1,234 @@
+package io.genericark.testbed;
+
+import static io.genericark.testbed.KitEvent.BROKEN_TARGET;
+import static io.genericark.testbed.KitEvent.CRASH;
+import static io.genericark.testbed.KitEvent.HANG;
+import static io.genericark.testbed.KitEvent.KILLED_NODE;
+import static io.genericark.testbed.KitEvent.RETURN;
+import static io.genericark.testbed.KitEvent.START;
+import static io.genericark.testbed.TestCluster.A;
+import static io.genericark.testbed.TestCluster.B;
+
+import io.genericark.core.Tag;
+import io.genericark.testbed.KitOutcome.Place;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Takes kits through events on a {@link ComparisonCluster}. Each kit has a service of its own for each event, so no cell depends on another,
+ * and all kits meet an event at the same time. Call {@link #start} and then {@link #strike}, once for each round.
+ */
+final class KitTrial {
+    static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    /** A service that does not depend on any kit's flaw, and that only node-a can run. */
+    private static final String SENTINEL = "sentinel";
+
+    /** What a run waits for. */
+    interface Plan {
+        /** The observation of a cell may end once it has reached this. */
+        KitOutcome goal(String cell);
+
+        /** For each action of the cell's service. */
+        Duration timeout(String cell);
+
+        /** The longest that an event is observed. */
+        Duration window(KitEvent event);
+    }
+
+    /** @param details for a person */
+    record Observation(KitOutcome outcome, String details) {}
+
+    private record Service(ComparedKit kit, KitEvent event) {
+        Tag tag() {
+            return new Tag(kit.name() + "-" + event.word());
+        }
+    }
+
+    private final ComparisonCluster cluster;
+    private final List<ComparedKit> kits;
+    private final Plan plan;
+    private final List<Service> services = new ArrayList<>();
+    private final Map<String, Observation> cells = new LinkedHashMap<>();
+
+    KitTrial(ComparisonCluster cluster, List<ComparedKit> kits, Plan plan) {
+        this.cluster = cluster;
+        this.kits = kits;
+        this.plan = plan;
+    }
+
+    /** What has been observed so far, by the names of the cells. */
+    Map<String, Observation> cells() {
+        return cells;
+    }
+
+    /** The processes of the services on node-a. */
+    Map<Tag, Optional<Long>> pids() {
+        var pids = new LinkedHashMap<Tag, Optional<Long>>();
+        for (var service : services) {
+            pids.put(service.tag(), cluster.lab().pid(service.tag(), A));
+        }
+        return pids;
+    }
+
+    /**
+     * Starts the services for these events on node-a. The start of a kit counts as its worst one. A service that has not started meets no
+     * further event.
+     *
+     * @param round only the killed node, which includes its return, or only events that leave the nodes alone
+     */
+    void start(List<KitEvent> round) throws IOException, InterruptedException {
+        services.clear();
+        for (var event : round) {
+            kits.stream().filter(kit -> kit.meets(event)).forEach(kit -> services.add(new Service(kit, event)));
+        }
+        cluster.define(services.stream().map(this::definition).collect(Collectors.joining()) + "resource create "
+                + SENTINEL + " --kit plain --extend node-a:1 --policy check-interval=1h\n");
+        var observed = watch(services, START);
+        for (var service : services) {
+            cluster.ark("resource start " + service.tag() + " --on node-a --no-wait");
+        }
+        await(observed, plan.window(START)).forEach((service, seen) -> {
+            cells.merge(cell(service, START), seen, (one, other) -> other.outcome.isAtLeast(one.outcome) ? one : other);
+            if (seen.outcome.place() != Place.ONE_NODE) {
+                services.remove(service);
+                var notStarted = new Observation(KitOutcome.NOT_STARTED, seen.details);
+                cells.put(cell(service, service.event), notStarted);
+                if (service.event == KILLED_NODE) {
+                    cells.put(cell(service, RETURN), notStarted);
+                }
+            }
+        });
+    }
+
+    private String definition(Service service) {
+        var timeout = plan.timeout(cell(service, service.event)).toSeconds();
+        var restoreTimeout = service.event == BROKEN_TARGET
+                ? timeout
+                : plan.timeout(cell(service, START)).toSeconds();
+        var policies = Stream.of(
+                        "check-interval=" + (service.event == CRASH || service.event == HANG ? "10s" : "1h"),
+                        "check-timeout=" + (service.event == HANG ? 10 : timeout) + "s",
+                        "unanswered=2",
+                        "restore-timeout=" + restoreTimeout + "s",
+                        "remove-timeout=" + timeout + "s",
+                        "recover-timeout=" + timeout + "s",
+                        "release=20s")
+                .collect(Collectors.joining(" --policy ", " --extend node-a:1,node-b:2 --policy ", "\n"));
+        var tag = service.tag();
+        if (!service.kit.isHook()) {
+            return "resource create " + tag + " --kit " + service.kit.kit() + policies;
+        }
+        return "resource create " + tag + " --kit plain" + policies
+                + "resource create " + tag + "-hook --kit " + service.kit.kit() + policies
+                + "resource depend " + tag + " " + tag + "-hook\n";
+    }
+
+    /** Causes the events for which the services were last started. */
+    void strike() throws IOException, InterruptedException {
+        if (meeting(KILLED_NODE).isEmpty()) {
+            strikeServices();
+        } else {
+            killNodeAndReturn();
+        }
+    }
+
+    private void strikeServices() throws IOException, InterruptedException {
+        var observed = new LinkedHashMap<Service, ObservedService>();
+        for (var event : services.stream().map(Service::event).distinct().toList()) {
+            observed.putAll(watch(meeting(event), event));
+        }
+        for (var service : observed.keySet()) {
+            strike(service);
+        }
+        await(observed, plan.window(HANG)).forEach((service, seen) -> cells.put(cell(service, service.event), seen));
+    }
+
+    private void killNodeAndReturn() throws IOException, InterruptedException {
+        var killed = watch(meeting(KILLED_NODE), KILLED_NODE);
+        cluster.killNodeA();
+        await(killed, plan.window(KILLED_NODE)).forEach((service, seen) -> cells.put(cell(service, KILLED_NODE), seen));
+
+        var returned = watch(meeting(KILLED_NODE), RETURN);
+        cluster.start();
+        // A node that has run these actions has had the time to harm a service that it has lost.
+        cluster.order("resource start " + SENTINEL + " --timeout 4m");
+        cluster.order("resource stop " + SENTINEL + " --yes --timeout 4m");
+        await(returned, plan.window(RETURN)).forEach((service, seen) -> cells.put(cell(service, RETURN), seen));
+    }
+
+    private void strike(Service service) throws IOException, InterruptedException {
+        var tag = service.tag();
+        switch (service.event) {
+            case CRASH -> cluster.lab().crash(tag, A);
+            case HANG -> cluster.lab().hang(tag, A);
+            case SWITCHOVER, BROKEN_TARGET -> {
+                if (service.event == BROKEN_TARGET) {
+                    cluster.lab().set(tag, B, ServiceLab.Flag.START_FAILS);
+                }
+                cluster.ark("switchover " + tag + " --to node-b --yes --no-wait");
+            }
+            case START, KILLED_NODE, RETURN ->
+                throw new IllegalArgumentException(service.event + " strikes no single service");
+        }
+    }
+
+    private List<Service> meeting(KitEvent event) {
+        return services.stream().filter(service -> service.event == event).toList();
+    }
+
+    private static String cell(Service service, KitEvent event) {
+        return ReleaseResults.cell(service.kit, event);
+    }
+
+    private Map<Service, ObservedService> watch(List<Service> watched, KitEvent event)
+            throws IOException, InterruptedException {
+        var status = cluster.status();
+        var observed = new LinkedHashMap<Service, ObservedService>();
+        for (var service : watched) {
+            observed.put(
+                    service,
+                    new ObservedService(
+                            cluster.lab(), service.tag(), event, plan.timeout(cell(service, event)), status));
+        }
+        return observed;
+    }
+
+    /** Until all have settled at the same time, or the window is over. */
+    private Map<Service, Observation> await(Map<Service, ObservedService> observed, Duration window)
+            throws IOException, InterruptedException {
+        var end = System.nanoTime() + window.toNanos();
+        StatusDocument status;
+        do {
+            Thread.sleep(POLL_INTERVAL);
+            status = cluster.status();
+            var now = System.nanoTime();
+            for (var service : observed.values()) {
+                service.note(status, now);
+            }
+        } while (!haveSettled(observed, status) && System.nanoTime() < end);
+        var seen = new LinkedHashMap<Service, Observation>();
+        for (var entry : observed.entrySet()) {
+            seen.put(
+                    entry.getKey(),
+                    new Observation(
+                            entry.getValue().outcome(status), entry.getValue().details(status)));
+        }
+        return seen;
+    }
+
+    private boolean haveSettled(Map<Service, ObservedService> observed, StatusDocument status) {
+        return observed.entrySet().stream()
+                .allMatch(entry -> entry.getValue()
+                        .hasSettled(
+                                status,
+                                plan.goal(cell(entry.getKey(), entry.getValue().event()))));
+    }
+}

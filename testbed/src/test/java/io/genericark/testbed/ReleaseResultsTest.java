@@ -1,0 +1,85 @@
+package io.genericark.testbed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The tables of {@link ReleaseComparisonIT}, and the rule by which it compares. */
+class ReleaseResultsTest {
+
+    @Test
+    void everyCellIsRecordedOnceForEveryRelease() throws IOException {
+        var results = ReleaseResults.read();
+
+        assertThat(ComparedKit.all()).hasSizeGreaterThanOrEqualTo(25);
+        assertThat(results.recorded().keySet()).containsExactlyElementsOf(ReleaseResults.allCells());
+        assertThat(results.recorded().values())
+                .allSatisfy(
+                        row -> assertThat(row).hasSameSizeAs(ArkBuild.RELEASES).doesNotContain("?"));
+    }
+
+    @Test
+    void everyCorrectionHasAReasonAndIsNeeded() throws IOException {
+        var results = ReleaseResults.read();
+        var uncorrected = new ReleaseResults(results.recorded(), Map.of());
+
+        assertThat(results.corrections()).allSatisfy((cell, row) -> {
+            assertThat(row).as("the result and the reason of " + cell).hasSize(2);
+            if (ReleaseResults.isCommand(cell)) {
+                assertThat(uncorrected.allowedExits(cell)).doesNotContain(row.getFirst());
+            } else {
+                assertThat(results.required(cell).isAtLeast(uncorrected.required(cell)))
+                        .as(cell + " needs no correction")
+                        .isFalse();
+            }
+        });
+    }
+
+    @Test
+    void twoCopiesAreWorseThanNoneAndLostDataIsWorseThanAnOutage() {
+        var outcomes = Stream.of(
+                        "not started",
+                        "both unreported",
+                        "both noted",
+                        "both reported",
+                        "nowhere unreported",
+                        "nowhere reported",
+                        "stuck",
+                        "one node, at once, unsaved",
+                        "one node, after a timeout, saved",
+                        "one node, at once, saved")
+                .map(KitOutcome::parse)
+                .toList();
+
+        for (var i = 1; i < outcomes.size(); i++) {
+            assertThat(outcomes.get(i - 1).isAtLeast(outcomes.get(i)))
+                    .as("%s", outcomes.get(i - 1))
+                    .isFalse();
+        }
+        assertThatIllegalArgumentException().isThrownBy(() -> KitOutcome.parse("one node, at onec"));
+    }
+
+    @Test
+    void theBetterReleaseSetsTheBar() {
+        var results = new ReleaseResults(
+                Map.of(
+                        "earlier crash", List.of("one node, at once", "nowhere reported"),
+                        "later crash", List.of("both unreported", "stuck"),
+                        "new crash", List.of("stuck", "?"),
+                        "$ refused later", List.of("exit 0", "exit 5"),
+                        "$ always refused", List.of("exit 1", "exit 5")),
+                Map.of());
+
+        assertThat(results.required("earlier crash")).hasToString("one node, at once");
+        assertThat(results.required("later crash")).hasToString("stuck");
+        assertThatIllegalStateException().isThrownBy(() -> results.required("new crash"));
+        assertThat(results.allowedExits("$ refused later")).containsExactly("exit 0");
+        assertThat(results.allowedExits("$ always refused")).containsExactly("exit 1", "exit 5");
+    }
+}
