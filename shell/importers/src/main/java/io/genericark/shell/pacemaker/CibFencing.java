@@ -156,9 +156,19 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
         cib.draft.step(Step.setup(
                 line, "Keep the fence agent " + agent + " installed on each node, with the files that it reads"));
         if (!missing.isEmpty() || targets.isEmpty()) {
-            cib.draft.holdAll(line, "Add the fence device of each node to cluster set fencing: docs/guides/fencing.md");
+            holdForMissingDevices(devices);
         }
         return secrets.isEmpty() && missing.isEmpty() && !targets.isEmpty();
+    }
+
+    private void holdForMissingDevices(List<FenceDevice> devices) {
+        var why = devices.stream()
+                .flatMap(device -> device.whyTooFew(nodes).stream())
+                .findFirst();
+        cib.draft.holdAll(
+                line(devices),
+                "Add the fence device of each node to cluster set fencing"
+                        + why.map(text -> ". " + text).orElse("") + ": docs/guides/fencing.md");
     }
 
     /** Since Pacemaker 2.0, the agents notice who calls them, and leave the time limit to the caller. */
@@ -254,8 +264,7 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
                 "Put vCenter's password into " + files + " on each node, and let the nodes trust its certificate:"
                         + " docs/guides/vmware.md"));
         if (!targets.keySet().equals(nodes.names())) {
-            cib.draft.holdAll(
-                    line(devices), "Add the fence device of each node to cluster set fencing: docs/guides/fencing.md");
+            holdForMissingDevices(devices);
         }
         if (reboots(first)) {
             cib.remark(first.element(), about(first, "a fenced machine now stays off until you start it"));

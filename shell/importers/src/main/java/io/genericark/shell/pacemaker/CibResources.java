@@ -155,11 +155,15 @@ final class CibResources {
             clones.add(element);
         } else {
             var awsKits = new AwsAgents(cib, element).translate();
-            members.put(element.id(), awsKits.isEmpty() ? List.of(agents.translate(element)) : awsKits);
+            members.put(element.id(), awsKits.isEmpty() ? List.of(equivalent(element)) : awsKits);
             requireUnambiguous(element, Cib.PARAMETERS);
             operations(element, awsKits.isEmpty() ? Operations.Runner.SAME_AGENT : Operations.Runner.OTHER_KIT);
             meta(element);
         }
+    }
+
+    private TranslatedResource equivalent(XmlElement primitive) {
+        return new FilesystemAgent(cib, primitive).translate().orElseGet(() -> agents.translate(primitive));
     }
 
     /** Its operations and meta attributes say how Pacemaker monitors the device. Here, every node checks it regularly. */

@@ -67,22 +67,40 @@ record FenceDevice(XmlElement element, String type, Attributes parameters) {
         var plugs = new LinkedHashMap<String, String>();
         var plug = plug();
         var map = hostMap();
-        var list = words(
-                type.equals(EXTERNAL_IPMI) ? get("pcmk_host_list", "hostname") : get("pcmk_host_list"), "[,;\\s]+");
         get("pcmk_host_check"); // how Pacemaker found these nodes
         for (var entry : map) {
             if (!entry.getValue().isEmpty()) {
                 nodes.named(entry.getKey()).ifPresent(node -> plugs.putIfAbsent(node, entry.getValue()));
             }
         }
-        var listed = list.isEmpty() && map.isEmpty()
-                ? List.copyOf(nodes.names())
-                : list.stream().flatMap(name -> nodes.named(name).stream()).toList();
+        var listed = listed(nodes);
         // one plug cannot be the machine of several nodes
         if (listed.size() == 1 || (plug.isEmpty() && !isOfOneMachine() && !isToldNoNode())) {
             listed.forEach(node -> plugs.putIfAbsent(node, plug.orElse(nodes.uname(node))));
         }
         return isOfOneMachine() && plugs.size() > 1 ? Map.of() : plugs;
+    }
+
+    private List<String> listed(CibNodes nodes) {
+        var list = words(
+                type.equals(EXTERNAL_IPMI) ? get("pcmk_host_list", "hostname") : get("pcmk_host_list"), "[,;\\s]+");
+        return list.isEmpty() && hostMap().isEmpty()
+                ? List.copyOf(nodes.names())
+                : list.stream().flatMap(name -> nodes.named(name).stream()).toList();
+    }
+
+    /** Why it fences no node, if it is given several nodes and can reach only one machine. */
+    Optional<String> whyTooFew(CibNodes nodes) {
+        var named = Stream.concat(
+                listed(nodes).stream(), hostMap().stream().flatMap(entry -> nodes.named(entry.getKey()).stream()));
+        var hasPlug = plug().isPresent();
+        var hasAddress = Stream.of("ip", "ipaddr").anyMatch(parameters.names()::contains);
+        return named.distinct().count() > 1 && (hasPlug || hasAddress) && !hasTwoPlugs() && plugs(nodes).isEmpty()
+                ? Optional.of(
+                        hasPlug && !isOfOneMachine()
+                                ? "The device " + element.id() + " has one plug, which cannot fence two machines"
+                                : "The device " + element.id() + " has one address, which cannot fence two machines")
+                : Optional.empty();
     }
 
     /** With both a plug and another name in the map, Pacemaker passes only the plug or both, depending on its version. */

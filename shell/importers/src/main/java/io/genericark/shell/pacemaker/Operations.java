@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Operations {
     /** What runs the primitive after the import. It decides whose defaults apply where the CIB has no timeout or no monitor. */
     enum Runner {
-        /** The same agent or unit as in Pacemaker, so Pacemaker's defaults apply. */
+        /** The same agent or unit, or a kit that does exactly its work, so Pacemaker's defaults apply. */
         SAME_AGENT,
         /** A kit that replaces the agent, so the kit's defaults apply. */
         OTHER_KIT
@@ -172,12 +172,17 @@ final class Operations {
         millis(monitor, "interval").ifPresent(millis -> policy("check-interval", millis));
         if (!level(monitor).equals("0") && isOcf()) {
             into.parameters.put("check-level", level(monitor));
+        } else if (into.kit.equals(FilesystemAgent.KIT)) {
+            FilesystemAgent.checksAt(level(monitor), into);
         }
     }
 
     private void furtherCheck(Operation monitor) {
         if (level(monitor).equals("0") || into.policies.containsKey("deep-check-interval")) {
             leaveOut(monitor, "second monitor of " + into.tag + ", every " + monitor.get("interval"));
+        } else if (into.kit.equals(FilesystemAgent.KIT)) {
+            FilesystemAgent.checksAt(level(monitor), into);
+            Stream.of(TIMEOUT, START_DELAY).forEach(monitor::get); // those of the regular check apply
         } else {
             millis(monitor, "interval").ifPresent(millis -> policy("deep-check-interval", millis));
             monitor.get(START_DELAY); // a deep check waits for its interval

@@ -169,6 +169,22 @@ class CibFencingTest {
                 .containsExactly(expected.isEmpty() ? new String[0] : new String[] {expected});
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            fence_ipmilan | ip=10.9.0.1 pcmk_host_list=node-a,node-b       | address
+            fence_ipmilan | ip=10.9.0.1 pcmk_host_map=node-a:1;node-b:2    | address
+            fence_ipmilan | ip=10.9.0.1                                    | address
+            fence_apc     | ip=10.9.0.1 plug=3 pcmk_host_list=node-a,node-b | plug
+            """)
+    void theStepSaysWhyOneDeviceIsNotEnough(String agent, String parameters, String what) throws Exception {
+        var translation = Cibs.translate(cib(2, "", WEB + device("f", agent, parameters), ""));
+
+        assertThat(translation.remarks())
+                .extracting(Remark::text)
+                .contains("Add the fence device of each node to cluster set fencing. The device f has one " + what
+                        + ", which cannot fence two machines: docs/guides/fencing.md");
+    }
+
     @Test
     void noDeviceHasLessTimeThanItHad() throws Exception {
         var ofB = "pcmk_host_list=node-b";
