@@ -91,6 +91,8 @@ public final class FormatLevels {
             new NewProperty(7, Command.CancelDrill.class, "seen", DrillResult.PASSED),
             new NewProperty(7, ClusterNode.class, "afterStandby", NodeMode.ONLINE),
             new NewProperty(8, ClusterNode.class, "drain", Drain.SAFE),
+            new NewProperty(9, ClusterNode.class, "strays", new TreeSet<>()),
+            new NewProperty(9, Command.ReportNode.class, "strays", new TreeSet<>()),
             new NewProperty(8, Command.SetMode.class, "drain", Drain.SAFE),
             new NewProperty(8, FailoverPolicy.class, "failedStop", FailedStop.BLOCK),
             new NewProperty(7, Reconfiguration.class, "stopped", false),

@@ -197,10 +197,8 @@ public enum MessageId {
     SERVICE_BEING_STOPPED(2115, "{} is being stopped: {}"),
     NOT_MONITORED(2116, "{} is not monitored"),
     NO_STANDBY(2117, "{} has no standby"),
-    RUNS_ON_STANDBY(2118, "{} runs, although {} owns it"),
-    RUNS_WITHOUT_OWNER(2118, "{} runs, although it is not in service on any node"),
-    MAY_START_ON_STANDBY(2119, "{} may start automatically, although {} owns it"),
-    MAY_START_WITHOUT_OWNER(2119, "{} may start automatically, although it is not in service on any node"),
+    RUNS_ON_STANDBY(2118, "{} runs, although that node does not own it"),
+    MAY_START_ON_STANDBY(2119, "{} may start automatically, although that node does not own it"),
 
     // Failover and recovery
     SERVICE_MOVED(2201, "{} moves to {}, epoch {}: {}"),

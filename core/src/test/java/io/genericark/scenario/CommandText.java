@@ -195,6 +195,10 @@ final class CommandText {
                 var down = Diagnostic.error(Message.of(MessageCode.KIT_HOST_DOWN), Message.EMPTY, Message.EMPTY);
                 yield new Command.ReportNode(n.node, n.incarnation, w.takes("down") ? List.of(down) : List.of());
             }
+            case "report-strays" -> {
+                var n = living(w);
+                yield new Command.ReportNode(n.node, n.incarnation, List.of(), new TreeSet<>(List.of(tag(w))));
+            }
             case "report-preflight" -> {
                 var n = living(w);
                 yield new Command.ReportPreflight(

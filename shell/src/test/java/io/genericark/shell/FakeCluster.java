@@ -1,5 +1,10 @@
 package io.genericark.shell;
 
+import io.genericark.api.Preflight;
+import io.genericark.core.rules.candidates.KitCompatibility;
+import io.genericark.core.rules.membership.Recovery;
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.genericark.admin.Sighting;
 import io.genericark.admin.AdminAccess;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
@@ -21,8 +26,6 @@ import io.genericark.core.kit.KitReport;
 import io.genericark.core.kit.KitVersion;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.machine.ClusterMachine;
-import io.genericark.core.rules.candidates.KitCompatibility;
-import io.genericark.core.rules.membership.Recovery;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.rehearsal.RehearsalFindings;
@@ -99,6 +102,15 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     volatile String configuration = "ark.node.name = node-b";
     /** The checks that were begun on other nodes. */
     final Set<AdminRequest.ToNode> remoteChecks = ConcurrentHashMap.newKeySet();
+
+    /** What a probe finds of any resource on a node; by default, that it is stopped. */
+    final Map<NodeId, Sighting.Verdict> sightings = new ConcurrentHashMap<>();
+
+    /** What the preflight of one resource finds on any node. */
+    volatile List<Preflight.Finding> preflight = Samples.FINDINGS;
+
+    final List<AdminRequest.Probe> probes = new CopyOnWriteArrayList<>();
+
     /** How many more commands of clients are accepted; later ones find no quorum. */
     private int commandsLeft = Integer.MAX_VALUE;
 
@@ -277,6 +289,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.Examine(AdminRequest.Scope scope) -> examined;
             case AdminRequest.InspectOn asked ->
                 remotely(asked, inspected(new AdminRequest.Inspect(asked.tag(), asked.inspection())));
+            case AdminRequest.Probe asked -> probed(asked);
             case AdminRequest.ExamineOn asked ->
                 remotely(asked, asked.node().equals(C) ? new AdminReply.Examined(List.of()) : examined);
             case AdminRequest.Configuration _ ->
@@ -307,6 +320,16 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     }
 
     /** Answers a check on another node: pending at the first request, and with the result at the second. */
+    private AdminReply probed(AdminRequest.Probe request) {
+        probes.add(request);
+        var verdict = sightings.getOrDefault(request.node(), Sighting.Verdict.STOPPED);
+        return silent.contains(request.node())
+                ? noAnswer(request.node())
+                : new AdminReply.Probed(request.tags().stream()
+                        .map(tag -> new Sighting(tag, verdict, Message.of("pid 42"), Message.of("kill 42")))
+                        .toList());
+    }
+
     private AdminReply remotely(AdminRequest.ToNode request, AdminReply result) {
         if (silent.contains(request.node())) {
             return noAnswer(request.node());

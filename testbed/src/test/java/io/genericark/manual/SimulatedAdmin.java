@@ -1,5 +1,6 @@
 package io.genericark.manual;
 
+import io.genericark.admin.Sighting;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Failure;
 import io.genericark.admin.AdminRequest;
@@ -124,6 +125,10 @@ final class SimulatedAdmin implements NodeAccess.Transport {
             case AdminRequest.AcceptRehearsal accept -> asked.checks.readiness().accept(accept.tags());
             case AdminRequest.InspectOn on -> inspect(asked, on.tag(), on.inspection());
             case AdminRequest.ExamineOn _ -> examine(asked);
+            case AdminRequest.Probe probe ->
+                new AdminReply.Probed(probe.tags().stream()
+                        .map(tag -> Sighting.of(tag, Sighting.Verdict.NOT_ASKED))
+                        .toList());
             default -> throw unsupported(request);
         };
     }

@@ -123,7 +123,7 @@ class AdaptedFailuresIT {
             awaitAnswer(
                     cluster.node(C),
                     "status",
-                    "on node-a, app runs, although node-b owns it: app.service is active (running, pid ");
+                    "on node-a, app runs, although that node does not own it: app.service is active (running, pid ");
             awaitAnswer(cluster.node(C), "status", "on node-a: systemctl stop app.service");
             assertThat(cluster.node(C).ark("status")).doesNotContain("on node-b, app runs", "on node-c, app runs");
 

@@ -180,6 +180,6 @@ class StopRuleIT {
 
         table.lab().restartByHand(tag, B);
 
-        awaitAnswer(table.cluster().node(A), "status", tag + " runs, although node-a owns it");
+        awaitAnswer(table.cluster().node(A), "status", tag + " runs, although that node does not own it");
     }
 }

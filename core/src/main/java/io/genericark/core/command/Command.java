@@ -272,10 +272,20 @@ public sealed interface Command {
      */
     record ReportHealth(NodeId node, long incarnation, long seen, HealthVerdict verdict) implements Command {}
 
-    /** All problems that this node finds on its machine now; an empty list means none. */
-    record ReportNode(NodeId node, long incarnation, List<Diagnostic> problems) implements Command {
+    /**
+     * All problems that this node finds on its machine now; an empty list means none.
+     *
+     * @param strays the resources that run there outside of the cluster
+     */
+    record ReportNode(NodeId node, long incarnation, List<Diagnostic> problems, SortedSet<Tag> strays)
+            implements Command {
         public ReportNode {
             problems = List.copyOf(problems);
+            strays = Collections.unmodifiableSortedSet(new TreeSet<>(strays));
+        }
+
+        public ReportNode(NodeId node, long incarnation, List<Diagnostic> problems) {
+            this(node, incarnation, problems, new TreeSet<>());
         }
     }
 

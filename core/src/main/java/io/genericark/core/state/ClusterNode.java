@@ -1,5 +1,7 @@
 package io.genericark.core.state;
 
+import java.util.TreeSet;
+import java.util.SortedSet;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
@@ -23,6 +25,7 @@ import java.util.TreeMap;
  * @param leftovers what it could not release
  * @param afterStandby its mode when a standby ends: a maintenance that began before goes on
  * @param drain {@code SAFE} unless it is drained by force
+ * @param strays the resources that run there outside of the cluster, as its standby checks have found
  */
 @RecordBuilder
 public record ClusterNode(
@@ -39,12 +42,14 @@ public record ClusterNode(
         long sinceMillis,
         NodeHealth health,
         NodeMode afterStandby,
-        Drain drain)
+        Drain drain,
+        SortedSet<Tag> strays)
         implements ClusterNodeBuilder.With {
 
     public ClusterNode {
         leftovers = Collections.unmodifiableSortedMap(new TreeMap<>(leftovers));
         problems = List.copyOf(problems);
+        strays = Collections.unmodifiableSortedSet(new TreeSet<>(strays));
         suspicions = Collections.unmodifiableSortedMap(new TreeMap<>(suspicions));
     }
 
@@ -63,7 +68,8 @@ public record ClusterNode(
                 0,
                 NodeHealth.NONE,
                 NodeMode.ONLINE,
-                Drain.SAFE);
+                Drain.SAFE,
+                new TreeSet<>());
     }
 
     /** True when exactly this incarnation may act. */

@@ -129,6 +129,9 @@ public enum Feature {
 
     /** An owner reports that a kit has nothing to release. */
     RELEASE_DECLARATIONS(9),
+
+    /** Nodes report the resources that run there outside of the cluster, and a failover prefers another node. */
+    STRAY_RESOURCES(9),
     ;
 
     private final int level;

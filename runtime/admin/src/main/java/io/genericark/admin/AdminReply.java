@@ -203,6 +203,13 @@ public sealed interface AdminReply {
         }
     }
 
+    /** @param sightings one for each resource of the {@link AdminRequest.Probe} */
+    record Probed(List<Sighting> sightings) implements AdminReply {
+        public Probed {
+            sightings = List.copyOf(sightings);
+        }
+    }
+
     /** The check is still running: repeat the request. */
     record Pending() implements AdminReply {}
 

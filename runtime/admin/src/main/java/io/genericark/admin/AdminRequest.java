@@ -122,6 +122,13 @@ public sealed interface AdminRequest {
     /** {@link Examine} on any node, in the same way as {@link InspectOn}. */
     record ExamineOn(NodeId node, String id, Scope scope) implements ToNode {}
 
+    /**
+     * Whether these resources run on a node that does not have them in service; asked in the same way as {@link InspectOn}.
+     *
+     * @param index the state that the node should have applied, because the resources may be new
+     */
+    record Probe(NodeId node, String id, long index, SortedSet<Tag> tags) implements ToNode {}
+
     /** The kits that can be used on this node. */
     record Kits() implements AdminRequest {}
 

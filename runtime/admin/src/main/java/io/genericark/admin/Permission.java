@@ -90,6 +90,7 @@ public enum Permission {
             case AdminRequest.Examine _ -> OPERATE;
             case AdminRequest.InspectOn _ -> OPERATE;
             case AdminRequest.ExamineOn _ -> OPERATE;
+            case AdminRequest.Probe _ -> OPERATE;
 
             case AdminRequest.Submit submit ->
                 submit.command() instanceof Command.OperatorCommand command ? neededFor(command) : CHANGE;

@@ -102,7 +102,8 @@ public final class ArkNode implements AutoCloseable {
         history.start();
         var incarnation = incarnations.newest();
         var gate = new MoveGate(node.self(), node::state, turn);
-        var loop = LoopWiring.create(node, membership, network, execution.executor(), gate, this::end);
+        var proposals = ChecksWiring.probingMoves(node, execution.kitHosts(), gate);
+        var loop = LoopWiring.create(node, membership, network, execution.executor(), proposals, this::end);
         var monitoring = new MonitoringWiring(
                 node,
                 loop::view,

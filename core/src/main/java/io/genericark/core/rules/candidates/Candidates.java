@@ -1,5 +1,6 @@
 package io.genericark.core.rules.candidates;
 
+import io.genericark.core.placement.LastOwner;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the node for a hierarchy. Nodes that can take it are ordered: unsuspected before suspected, those that are to be shut down last, the same kits before
- * unknown and different ones and before a kit-host that does not work, healthy before recovering before sick, those without a hierarchy that it avoids first,
- * then by the priority of the first root, then by name.
+ * unknown and different ones and before a kit-host that does not work, those without an outdated copy first, healthy before recovering before sick,
+ * those without a hierarchy that it avoids first, then by the priority of the first root, then by name.
  *
  * <p>A node cannot take a hierarchy for three kinds of reasons. An {@linkplain #inability inability} holds whatever an operator asks: the
  * node has not joined, its copy of the data is behind, or a part may still run elsewhere. An {@linkplain #obstacleOnRequest obstacle on
@@ -57,6 +58,7 @@ public final class Candidates {
         return Comparator.<NodeId>comparingInt(n -> suspicions(state, n))
                 .thenComparing(n -> BlockedStops.hasAny(state, n))
                 .thenComparing(n -> KitCompatibility.of(state, hierarchy, n).fit())
+                .thenComparing(n -> outdatedCopy(state, hierarchy, n).isPresent())
                 .thenComparing(n -> fitness(state, n))
                 .thenComparing(
                         n -> ColocationConstraints.avoided(state, hierarchy, n).isPresent())
@@ -211,6 +213,31 @@ public final class Candidates {
                 found.put(id, node.health().verdict().about(id));
             }
         });
+        return found;
+    }
+
+    /**
+     * A resource that runs on this node outside of the cluster, and has been in service on another one without a stop since. A restore would
+     * adopt it, although it knows nothing of what that node has written. After a stop, the operator may want just that.
+     */
+    private static Optional<Tag> outdatedCopy(ClusterState state, Hierarchy hierarchy, NodeId id) {
+        return state.node(id).strays().stream()
+                .filter(hierarchy.members()::contains)
+                .filter(tag -> {
+                    var last = state.lastOwners().get(tag);
+                    return last != null && last.ending() != LastOwner.Ending.STOPPED && !last.node().equals(id);
+                })
+                .findFirst();
+    }
+
+    /** Nodes of better priority that were skipped because a resource, which is named, runs there outside of the cluster. */
+    public static SortedMap<NodeId, Tag> passedOverForCopies(
+            ClusterState state, Hierarchy hierarchy, Placement placement, NodeId chosen) {
+        var found = new TreeMap<NodeId, Tag>();
+        state.nodes().keySet().forEach(id -> outdatedCopy(state, hierarchy, id)
+                .filter(_ -> byPriority(state, hierarchy).compare(id, chosen) < 0)
+                .filter(_ -> !placement.failedOn().containsKey(id) && obstacle(state, hierarchy, id) == null)
+                .ifPresent(tag -> found.put(id, tag)));
         return found;
     }
 

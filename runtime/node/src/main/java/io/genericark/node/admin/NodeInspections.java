@@ -1,5 +1,7 @@
 package io.genericark.node.admin;
 
+import io.genericark.node.checks.ResourceProbes;
+import java.time.Duration;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Failure;
 import io.genericark.admin.AdminRequest;
@@ -19,7 +21,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Asks this node's kits to check resources, without changing anything. Blocks as long as the kits do. */
-record NodeInspections(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, ReadinessScheduler readiness) {
+record NodeInspections(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, ReadinessScheduler readiness, ResourceProbes probes) {
+    private static final Duration APPLIED_WITHIN = Duration.ofSeconds(2);
+
+    /** For all resources of one request. An operator waits for it. */
+    private static final Duration LONGEST_PROBE = Duration.ofSeconds(30);
+
     AdminReply inspect(AdminRequest.Inspect inspect) {
         var state = replicatedState.state();
         var resource = state.resources().get(inspect.tag());
@@ -72,6 +79,16 @@ record NodeInspections(NodeId self, ReplicatedState replicatedState, KitHosts ki
                             "{} was not checked: {}. Next: try again, or ark status",
                             inspect.tag(),
                             Message.unstructured(KitAnswers.whyMissing(e))));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new AdminReply.Failed(Failure.UNAVAILABLE, Message.of("the node is stopping"));
+        }
+    }
+
+    AdminReply probe(AdminRequest.Probe request) {
+        try {
+            replicatedState.awaitApplied(request.index(), APPLIED_WITHIN);
+            return new AdminReply.Probed(probes.probe(request.tags(), LONGEST_PROBE));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new AdminReply.Failed(Failure.UNAVAILABLE, Message.of("the node is stopping"));

@@ -10,7 +10,11 @@ import io.genericark.node.plugins.PluginService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What this node answers to requests that name it, whichever node they were given to. */
+/**
+ * What this node answers to requests that name it, whichever node they were given to.
+ *
+ * @param probes separate from the other checks, so that a long preflight does not let a start go unchecked
+ */
 record OwnAnswers(
         NodeLogs logs,
         ReadinessScheduler readiness,
@@ -19,7 +23,8 @@ record OwnAnswers(
         PushedKits pushed,
         PluginService plugins,
         NodeInspections inspections,
-        BackgroundChecks background) {
+        BackgroundChecks background,
+        BackgroundChecks probes) {
     AdminReply answer(AdminRequest.ToNode request) {
         return switch (request) {
             case AdminRequest.Logs asked -> logs.lines(asked);
@@ -35,6 +40,7 @@ record OwnAnswers(
                 background.answer(
                         asked, () -> inspections.inspect(new AdminRequest.Inspect(asked.tag(), asked.inspection())));
             case AdminRequest.ExamineOn asked -> background.answer(asked, () -> inspections.examine(asked.scope()));
+            case AdminRequest.Probe asked -> probes.answer(asked, () -> inspections.probe(asked));
             case AdminRequest.Repair asked -> {
                 events.accept(new NodeEvent.RepairRequested(asked.tag()));
                 yield checks();

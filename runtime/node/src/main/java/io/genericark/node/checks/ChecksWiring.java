@@ -1,5 +1,7 @@
 package io.genericark.node.checks;
 
+import io.genericark.node.common.Ports;
+import io.genericark.node.common.NodeProblems;
 import io.genericark.core.Diagnostic;
 import io.genericark.node.common.NodeContext;
 import io.genericark.node.execution.KitHosts;
@@ -12,15 +14,37 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /** Schedules the periodic checks. Operators can ask for those of readiness, too. */
-public record ChecksWiring(ReadinessScheduler readiness) {
+public record ChecksWiring(ReadinessScheduler readiness, ResourceProbes probes) {
+
+    /** The log for the core's proposals, which refuses a planned move to this node if a resource runs here already. */
+    public static Ports.Log probingMoves(NodeContext node, KitHosts kitHosts, Ports.Log log) {
+        var port = new NodeCheckPort(node, kitHosts);
+        return new MoveProbes(node.self(), port, probes(node, port), Thread::startVirtualThread, log);
+    }
+
+    private static ResourceProbes probes(NodeContext node, CheckPort port) {
+        return new ResourceProbes(node.self(), port, node.clocks()::bootNanos);
+    }
+
+    /** Call it before the node reports its problems for the first time, or those of the last run would count as solved. */
+    private static void monitorStandbys(NodeContext node, CheckPort port) {
+        var interval = node.settings().standbyInterval();
+        if (interval.isZero()) {
+            return;
+        }
+        var standbys = new StandbyMonitor(node.self(), interval, port, node.clocks()::bootNanos);
+        node.every(interval, "standby checks", standbys::tick);
+        node.every(NodeProblems.INTERVAL, "standby problems", standbys::forgetUnwatched);
+        node.problems().ask(standbys::problems);
+        node.problems().askStrays(standbys::strays);
+    }
 
     public static ChecksWiring open(
             NodeContext node, KitHosts kitHosts, MoveGate gate, Supplier<Optional<Diagnostic>> tryStore) {
         var self = node.self();
         var settings = node.settings();
         var port = new NodeCheckPort(node, kitHosts);
-        var standbys = new StandbyMonitor(self, settings.standbyInterval(), port, node.clocks()::bootNanos);
-        node.every(settings.standbyInterval(), "standby checks", standbys::tick);
+        monitorStandbys(node, port);
         var unknown = new UnknownChecks(self, node.clocks()::bootNanos);
         node.problems().ask(() -> unknown.problems(node.state()));
         var data = new DataMonitor(self, port);
@@ -60,6 +84,6 @@ public record ChecksWiring(ReadinessScheduler readiness) {
                 settings.preflightInterval().isZero() ? ReadinessScheduler.AGAIN : settings.preflightInterval(),
                 "readiness checks",
                 readiness::tick);
-        return new ChecksWiring(readiness);
+        return new ChecksWiring(readiness, probes(node, port));
     }
 }

@@ -1,6 +1,5 @@
 package io.genericark.node.checks;
 
-import io.genericark.api.Ability;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
@@ -10,46 +9,45 @@ import io.genericark.core.Tag;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.resource.Tracking;
-import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeMode;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.node.execution.KitAnswers;
 import io.genericark.node.execution.KitDiagnostics;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
  * Has the kits check whether resources run on this node that it does not own: a unit that systemd started at boot, or a file system that
- * was mounted by hand. Reports each with the command that stops it, and changes nothing.
+ * was mounted by hand. Reports each with the command that stops it, and changes nothing. A problem lasts until a check disproves it or the
+ * resource is in service here, also while the resource moves between other nodes, and across a restart of this node.
  *
- * <p>Skips a resource while its hierarchy moves and shortly after, and all resources while a hierarchy moves to this node. For one thread;
- * blocks as long as the kits do.
+ * <p>Skips a resource while its hierarchy moves and shortly after, and all resources while a hierarchy moves to this node. {@link #tick} is for
+ * one thread, and blocks as long as the kits do. The other methods are thread-safe.
  */
 final class StandbyMonitor {
     /** This long after a placement has changed, its release or restore is done. */
     private static final Duration SETTLED = Duration.ofSeconds(10);
-
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final NodeId self;
     private final Duration interval;
     private final CheckPort outside;
     private final LongSupplier nanoTime;
     private final Map<Tag, Placed> placed = new HashMap<>();
-    private final Map<Tag, Checked> checked = new HashMap<>();
+    private final Map<Tag, Long> dueNanos = new HashMap<>();
+
+    /** The last conclusive answer for each resource that has had one since this node started. */
+    private final Map<Tag, List<Diagnostic>> answers = new HashMap<>();
 
     /** Where a hierarchy is, and since when this node has seen it there. */
     private record Placed(Placement at, long sinceNanos) {}
-
-    private record Checked(long dueNanos, List<Diagnostic> problems) {}
 
     StandbyMonitor(NodeId self, Duration interval, CheckPort outside, LongSupplier nanoTime) {
         this.self = self;
@@ -58,26 +56,33 @@ final class StandbyMonitor {
         this.nanoTime = nanoTime;
     }
 
-    /** Checks what is due, and reports what is known. */
+    /** Checks what is due. */
     void tick() throws InterruptedException {
         var state = outside.state();
         observe(state);
         for (var resource : state.resources().values()) {
             var now = outside.state();
-            if (!isReceiving(now) && isStandby(now, resource) && isDue(resource.tag()) && hasCheck(resource)) {
+            if (isReceiving(now) || !isSettledStandby(now, resource) || !isDue(resource.tag())) {
+                continue;
+            }
+            var rule = ProbeRule.of(now, resource, outside.kits());
+            if (rule.isWorthMonitoring()) {
                 check(resource);
+            } else if (rule.hasStandbyCheck() || !rule.mayHaveStandbyCheck()) { // otherwise its kit is not loaded yet
+                remember(resource.tag(), List.of());
             }
         }
-        report();
     }
 
     private void observe(ClusterState state) {
         placed.keySet().retainAll(state.resources().keySet());
+        dueNanos.keySet().retainAll(state.resources().keySet());
         for (var tag : state.resources().keySet()) {
             var now = state.placementOf(tag);
             var before = placed.get(tag);
             if (before == null || !isSame(before.at(), now)) {
                 placed.put(tag, new Placed(now, nanoTime.getAsLong()));
+                dueNanos.remove(tag);
             }
         }
     }
@@ -86,15 +91,23 @@ final class StandbyMonitor {
         return one.epoch() == other.epoch() && one.phase() == other.phase();
     }
 
-    /** Whether the resource should not run here, and has not been moving for a while. */
-    private boolean isStandby(ClusterState state, Resource resource) {
+    /** Whether the resource should not run here. That holds for its owner too, until the restore has succeeded. */
+    private boolean isWatched(ClusterState state, Resource resource) {
         var node = state.nodes().get(self);
-        var placement = state.placementOf(resource.tag());
+        var isOwner = self.equals(state.placementOf(resource.tag()).owner());
         return node != null
-                && node.presence().mayAct()
                 && node.mode() != NodeMode.MAINTENANCE
                 && resource.monitoring() == Monitoring.ON
                 && resource.priorities().containsKey(self)
+                && !(isOwner
+                        && (!resource.wanted()
+                                || state.statusOf(resource.tag(), self).state().inService()));
+    }
+
+    private boolean isSettledStandby(ClusterState state, Resource resource) {
+        var placement = state.placementOf(resource.tag());
+        return isWatched(state, resource)
+                && state.node(self).presence().mayAct()
                 && !self.equals(placement.owner())
                 && isSettled(resource.tag(), placement);
     }
@@ -112,41 +125,29 @@ final class StandbyMonitor {
     }
 
     private boolean isDue(Tag tag) {
-        var last = checked.get(tag);
-        return last == null || nanoTime.getAsLong() - last.dueNanos() >= 0;
-    }
-
-    /** Whether the kit has a standby check. Kits that are made on demand decide that themselves. */
-    private boolean hasCheck(Resource resource) {
-        var tracking = outside.state().trackingOf(resource.tag());
-        if (tracking.check() == Tracking.Check.PROMISED
-                && !tracking.mayProbe(resource.policy().checkAfterRemove())) {
-            return false; // its standby check is the quickCheck, which says healthy for a stopped service
-        }
-        var name = KitCompatibility.baseName(resource.kit());
-        return name.indexOf(':') >= 0
-                || outside.kits().stream()
-                        .filter(kit -> kit.descriptor().name().equals(name))
-                        .anyMatch(kit -> kit.abilities().contains(Ability.STANDBY_CHECK));
+        var due = dueNanos.get(tag);
+        return due == null || nanoTime.getAsLong() - due >= 0;
     }
 
     private void check(Resource resource) throws InterruptedException {
-        var problems =
-                checked.getOrDefault(resource.tag(), new Checked(0, List.of())).problems();
-        try {
-            var timeoutMillis = resource.policy().checkTimeoutMillis();
-            var finished = outside.inspect(
-                            KitAction.STANDBY_CHECK, resource, resource.parametersOn(self), timeoutMillis)
-                    .get(timeoutMillis + PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-            if (finished.outcome() == Outcome.OK) {
-                problems = KitDiagnostics.problems(finished.findings())
-                        .map(found -> problem(resource.tag(), found))
-                        .toList();
-            }
-        } catch (TimeoutException | ExecutionException e) {
-            // keep the last known result
+        var tag = resource.tag();
+        var timeoutMillis = resource.policy().checkTimeoutMillis();
+        var finished = KitAnswers.await(
+                outside.inspect(KitAction.STANDBY_CHECK, resource, resource.parametersOn(self), timeoutMillis),
+                timeoutMillis);
+        var problems = KitDiagnostics.problems(finished.findings())
+                .map(found -> problem(tag, found))
+                .toList();
+        // a check that has overlapped a move may have seen the restore
+        if (isSettledStandby(outside.state(), resource)
+                && (!problems.isEmpty() || ResourceProbes.isConclusive(finished))) {
+            remember(tag, problems);
         }
-        checked.put(resource.tag(), new Checked(nanoTime.getAsLong() + pause(resource.tag()), problems));
+        dueNanos.put(tag, nanoTime.getAsLong() + pause(tag));
+    }
+
+    private synchronized void remember(Tag tag, List<Diagnostic> problems) {
+        answers.put(tag, problems);
     }
 
     /** Varies by node and resource, so that they do not all check at once. */
@@ -155,29 +156,69 @@ final class StandbyMonitor {
     }
 
     private Diagnostic problem(Tag tag, Diagnostic found) {
-        var owner = outside.state().placementOf(tag).owner();
-        var runs = found.severity() == Severity.ERROR;
         return new Diagnostic(
                 found.severity(),
-                owner == null
-                        ? Message.of(runs ? MessageId.RUNS_WITHOUT_OWNER : MessageId.MAY_START_WITHOUT_OWNER, tag)
-                        : Message.of(runs ? MessageId.RUNS_ON_STANDBY : MessageId.MAY_START_ON_STANDBY, tag, owner),
-                found.reason().isEmpty() ? found.title() : Message.of("{}, {}", found.title(), found.reason()),
+                title(tag, found.severity()),
+                ResourceProbes.detail(found),
                 found.advice().isEmpty() ? Message.EMPTY : Message.of("on {}: {}", self, found.advice()));
     }
 
-    /** Reports all results, and drops those from before a move. */
-    private void report() {
+    /** It names no owner: a problem is known by its title, and one whose title changes counts as solved. */
+    private static Message title(Tag tag, Severity severity) {
+        return Message.of(severity == Severity.ERROR ? MessageId.RUNS_ON_STANDBY : MessageId.MAY_START_ON_STANDBY, tag);
+    }
+
+    /** Forgets what was found of resources that are in service here, deleted or in maintenance. Call it every few seconds. */
+    synchronized void forgetUnwatched() {
         var state = outside.state();
-        checked.keySet().removeIf(tag -> {
+        answers.keySet().retainAll(state.resources().keySet());
+        for (var resource : state.resources().values()) {
+            if (answers.containsKey(resource.tag()) && !isWatched(state, resource)) {
+                answers.put(resource.tag(), List.of());
+            }
+        }
+    }
+
+    List<Diagnostic> problems() {
+        return known(outside.state()).values().stream().flatMap(List::stream).toList();
+    }
+
+    /** The resources that a trusted check has found running here. */
+    SortedSet<Tag> strays() {
+        var state = outside.state();
+        var strays = new TreeSet<Tag>();
+        known(state).forEach((tag, problems) -> {
             var resource = state.resources().get(tag);
-            return resource == null || !isStandby(state, resource);
+            if (resource != null
+                    && problems.stream().anyMatch(problem -> problem.severity() == Severity.ERROR)
+                    && !state.replicationOf(tag).isOn()
+                    && ProbeRule.of(state, resource, outside.kits()).trustsStandbyCheck()) {
+                strays.add(tag);
+            }
         });
-        outside.report(
-                "standby",
-                checked.entrySet().stream()
-                        .sorted(Map.Entry.comparingByKey())
-                        .flatMap(each -> each.getValue().problems().stream())
-                        .toList());
+        return strays;
+    }
+
+    private synchronized SortedMap<Tag, List<Diagnostic>> known(ClusterState state) {
+        var known = new TreeMap<Tag, List<Diagnostic>>();
+        state.resources().forEach((tag, resource) -> {
+            var answer = answers.get(tag);
+            var problems = answer == null ? reportedEarlier(state, tag) : answer;
+            if (!problems.isEmpty() && isWatched(state, resource)) {
+                known.put(tag, problems);
+            }
+        });
+        return known;
+    }
+
+    /** What the cluster has from before this node's restart. */
+    private List<Diagnostic> reportedEarlier(ClusterState state, Tag tag) {
+        var node = state.nodes().get(self);
+        return node == null
+                ? List.of()
+                : node.problems().stream()
+                        .filter(problem -> problem.isAbout(new Diagnostic(
+                                problem.severity(), title(tag, problem.severity()), Message.EMPTY, Message.EMPTY)))
+                        .toList();
     }
 }

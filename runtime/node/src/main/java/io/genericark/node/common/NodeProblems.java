@@ -1,10 +1,13 @@
 package io.genericark.node.common;
 
+import io.genericark.core.Tag;
+import io.genericark.core.rules.ReportLimits;
+import java.util.TreeSet;
+import java.util.SortedSet;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
-import io.genericark.core.rules.ReportLimits;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import java.time.Duration;
@@ -30,6 +33,7 @@ public final class NodeProblems {
     private final TreeMap<String, List<Diagnostic>> bySource = new TreeMap<>();
     private final List<Supplier<List<Diagnostic>>> asked = new CopyOnWriteArrayList<>();
     private final List<Supplier<List<Diagnostic>>> unreplicated = new CopyOnWriteArrayList<>();
+    private volatile Supplier<SortedSet<Tag>> strays = TreeSet::new;
 
     NodeProblems(NodeId self, Supplier<ClusterState> state, Consumer<Command> propose) {
         this.self = self;
@@ -52,6 +56,11 @@ public final class NodeProblems {
         unreplicated.add(part);
     }
 
+    /** Registers the part that knows which resources run here outside of the cluster; it must not block. */
+    public void askStrays(Supplier<SortedSet<Tag>> part) {
+        strays = part;
+    }
+
     public List<Diagnostic> all() {
         return Stream.concat(unreplicated.stream().map(Supplier::get).flatMap(List::stream), replicated().stream())
                 .toList();
@@ -70,8 +79,9 @@ public final class NodeProblems {
         var now = ReportLimits.fitting(replicated().stream()
                 .filter(each -> each.severity() != Severity.INFO || cluster.has(Feature.NODE_NOTES))
                 .toList());
-        if (node != null && !node.problems().equals(now)) {
-            propose.accept(new Command.ReportNode(self, node.incarnation(), now));
+        var running = cluster.has(Feature.STRAY_RESOURCES) ? strays.get() : new TreeSet<Tag>();
+        if (node != null && !(node.problems().equals(now) && node.strays().equals(running))) {
+            propose.accept(new Command.ReportNode(self, node.incarnation(), now, running));
         }
     }
 }

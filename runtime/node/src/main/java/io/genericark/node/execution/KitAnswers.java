@@ -67,7 +67,8 @@ public final class KitAnswers {
         return Objects.requireNonNullElseGet(cause.getMessage(), cause::toString);
     }
 
-    private static FromHost.Finished unknown(String why) {
+    /** Stands for an answer that the kit has not given. */
+    public static FromHost.Finished unknown(String why) {
         return new FromHost.Finished(
                 0, Outcome.UNKNOWN, why, "", 0, Optional.empty(), List.of(), List.of(), List.of(), "", List.of());
     }

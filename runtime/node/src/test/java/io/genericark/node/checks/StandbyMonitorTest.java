@@ -1,12 +1,12 @@
 package io.genericark.node.checks;
 
+import io.genericark.core.resource.ResourceState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.Preflight;
-import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
@@ -47,7 +47,6 @@ class StandbyMonitorTest implements StrictCheckPort {
     private Outcome outcome = Outcome.OK;
     private List<Preflight.Finding> findings =
             List.of(new Preflight.Finding(Preflight.Severity.ERROR, "app.service is active", "", "systemctl stop app"));
-    private List<Diagnostic> reported = List.of();
     private Runnable meanwhile = () -> {};
     private long now;
 
@@ -61,19 +60,19 @@ class StandbyMonitorTest implements StrictCheckPort {
     }
 
     @Test
-    void whatRunsHereIsReportedWithItsOwnerAndTheCommandThatStopsIt() throws InterruptedException {
+    void whatRunsHereIsReportedWithTheCommandThatStopsIt() throws InterruptedException {
         settle();
         monitor.tick();
 
-        assertThat(reported).singleElement().satisfies(problem -> {
-            assertThat(problem.on(B).text()).isEqualTo("on b, app runs, although a owns it: app.service is active");
+        assertThat(monitor.problems()).singleElement().satisfies(problem -> {
+            assertThat(problem.on(B).text()).isEqualTo("on b, app runs, although that node does not own it: app.service is active");
             assertThat(problem.next()).isEqualTo("on b: systemctl stop app");
         });
 
         findings = List.of();
         pass(MINUTE.multipliedBy(2));
         monitor.tick();
-        assertThat(reported).isEmpty();
+        assertThat(monitor.problems()).isEmpty();
     }
 
     @Test
@@ -99,7 +98,7 @@ class StandbyMonitorTest implements StrictCheckPort {
         meanwhile = () -> apply(new Command.Switchover(APP, B, "test"));
         monitor.tick();
         assertThat(checked).containsExactly(APP);
-        assertThat(reported).isEmpty();
+        assertThat(monitor.problems()).isEmpty();
         assertThat(state.placementOf(APP).phase()).isEqualTo(Phase.RELEASING);
     }
 
@@ -126,13 +125,13 @@ class StandbyMonitorTest implements StrictCheckPort {
         monitor.tick();
 
         assertThat(checked).containsExactly(APP, new Tag("disk"), new Tag("web"));
-        assertThat(reported)
+        assertThat(monitor.problems())
                 .first()
-                .satisfies(problem -> assertThat(problem.what()).isEqualTo("app runs, although a owns it"));
-        assertThat(reported)
+                .satisfies(problem -> assertThat(problem.what()).isEqualTo("app runs, although that node does not own it"));
+        assertThat(monitor.problems())
                 .last()
                 .satisfies(problem ->
-                        assertThat(problem.what()).isEqualTo("web runs, although it is not in service on any node"));
+                        assertThat(problem.what()).isEqualTo("web runs, although that node does not own it"));
     }
 
     @Test
@@ -146,7 +145,60 @@ class StandbyMonitorTest implements StrictCheckPort {
         monitor.tick();
 
         assertThat(checked).hasSize(2);
-        assertThat(reported).hasSize(1);
+        assertThat(monitor.problems()).hasSize(1);
+    }
+
+    /** The log calls a problem solved when its title is gone from a report. */
+    @Test
+    void aProblemStaysTheSameWhileTheOwnerChanges() throws InterruptedException {
+        settle();
+        monitor.tick();
+        var found = monitor.problems();
+
+        apply(new Command.Remove(APP));
+        apply(new Command.Released(A, 1, state.placementOf(APP).epoch(), APP));
+        monitor.forgetUnwatched();
+        monitor.tick();
+        assertThat(monitor.problems()).hasSize(1).isEqualTo(found);
+        pass(SETTLED);
+        monitor.tick();
+
+        assertThat(checked).hasSize(2);
+        assertThat(monitor.problems()).isEqualTo(found);
+        assertThat(monitor.strays()).containsExactly(APP);
+    }
+
+    @Test
+    void itEndsWhenThisNodeHasTakenTheResourceOver() throws InterruptedException {
+        settle();
+        monitor.tick();
+        apply(new Command.Switchover(APP, B, "test"));
+        apply(new Command.Released(A, 1, state.placementOf(APP).epoch(), APP));
+        assertThat(monitor.problems()).hasSize(1);
+
+        apply(new Command.Report(B, 1, state.placementOf(APP).epoch(), APP, ResourceState.ISP, ""));
+        monitor.forgetUnwatched();
+        apply(new Command.Switchover(APP, A, "test"));
+        apply(new Command.Released(B, 1, state.placementOf(APP).epoch(), APP));
+
+        assertThat(state.placementOf(APP).owner()).isEqualTo(A);
+        assertThat(monitor.problems()).isEmpty();
+    }
+
+    @Test
+    void itOutlastsARestartOfThisNodeUntilTheNextCheck() throws InterruptedException {
+        settle();
+        monitor.tick();
+        apply(new Command.ReportNode(B, 1, monitor.problems()));
+
+        var restarted = new StandbyMonitor(B, MINUTE, this, this::nanos);
+        restarted.tick();
+        assertThat(restarted.problems()).hasSize(1).isEqualTo(monitor.problems());
+
+        findings = List.of();
+        pass(SETTLED);
+        restarted.tick();
+        assertThat(restarted.problems()).isEmpty();
     }
 
     private void settle() throws InterruptedException {
@@ -205,11 +257,5 @@ class StandbyMonitorTest implements StrictCheckPort {
         meanwhile.run();
         return CompletableFuture.completedFuture(new FromHost.Finished(
                 1, outcome, "", "", 0, Optional.empty(), List.of(), findings, List.of(), "", List.of()));
-    }
-
-    @Override
-    public void report(String source, List<Diagnostic> problems) {
-        assertThat(source).isEqualTo("standby");
-        reported = problems;
     }
 }

@@ -1,5 +1,6 @@
 package io.genericark.shell.command.cluster;
 
+import io.genericark.shell.command.common.StartProbe;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
@@ -109,6 +110,7 @@ record ChangePlans(Ark ark, String file, String again, boolean hasDelete) {
         var started = new ArrayList<Tag>();
         try {
             for (var change : plan.changes()) {
+                probeStarts(plan.changes(), made);
                 submit(change.command(), wait);
                 if (change.command() instanceof Command.Restore(Tag tag, var _, var _)) {
                     started.add(tag);
@@ -136,6 +138,21 @@ record ChangePlans(Ark ark, String file, String again, boolean hasDelete) {
                 () -> Json.document("ark.cluster-apply/1", snapshot, "plan", document(plan)),
                 () -> subjects(plan));
         return exit.code();
+    }
+
+    /** Probes for all starts that follow each other at once, before the first of them. Their resources exist by then. */
+    private void probeStarts(List<Change> changes, int next) {
+        if (isStart(changes.get(next)) && (next == 0 || !isStart(changes.get(next - 1)))) {
+            var starts = changes.subList(next, changes.size()).stream()
+                    .takeWhile(ChangePlans::isStart)
+                    .map(Change::command)
+                    .toList();
+            new StartProbe(ark).require(ark.node().bareSnapshot(), starts);
+        }
+    }
+
+    private static boolean isStart(Change change) {
+        return StartProbe.starts(change.command()) && !(change.command() instanceof Command.Depend);
     }
 
     private Message progress(int made, ChangePlan plan) {

@@ -49,6 +49,9 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
     @Option(names = "--yes", description = "do not ask")
     private boolean yes;
 
+    @Option(names = "--force", description = "start resources even if they already run on another node")
+    private boolean force;
+
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
@@ -127,6 +130,9 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
         }
         if (now) {
             command.word("--now");
+        }
+        if (force) {
+            command.word("--force");
         }
         return command.toString();
     }

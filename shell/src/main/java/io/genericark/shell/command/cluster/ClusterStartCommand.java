@@ -39,6 +39,9 @@ final class ClusterStartCommand extends Subcommand implements Callable<Integer> 
             description = "keep services off these nodes, by draining them")
     private List<NodeId> except = new ArrayList<>();
 
+    @Option(names = "--force", description = "start resources even if they already run on another node")
+    private boolean force;
+
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
@@ -74,6 +77,9 @@ final class ClusterStartCommand extends Subcommand implements Callable<Integer> 
     private String rest(List<Tag> held) {
         var again = new WrittenCommand("ark", "cluster", "start");
         except.forEach(node -> again.option("--except", node.value()));
+        if (force) {
+            again.word("--force");
+        }
         return again
                 + held.stream()
                         .map(tag -> "; " + new WrittenCommand("ark", "resource", "start", tag.value()))

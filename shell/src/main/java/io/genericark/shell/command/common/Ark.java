@@ -135,11 +135,16 @@ public final class Ark {
 
     /** True when the command that runs was given {@code --yes}. */
     boolean hasYes() {
+        return hasOption("--yes");
+    }
+
+    /** Whether the command that runs was given this option. */
+    boolean hasOption(String name) {
         var parsed = spec == null ? null : spec.commandLine().getParseResult();
         while (parsed != null && parsed.hasSubcommand()) {
             parsed = parsed.subcommand();
         }
-        return parsed != null && parsed.hasMatchedOption("--yes");
+        return parsed != null && parsed.hasMatchedOption(name);
     }
 
     /** Records an impact as shown. Returns true only the first time that the running command meets it. */

@@ -1,5 +1,7 @@
 package io.genericark.shell.command.common;
 
+import java.util.SortedMap;
+import java.util.ArrayList;
 import io.genericark.admin.AdminReply.Inspected;
 import io.genericark.admin.AdminRequest.Inspect;
 import io.genericark.admin.AdminRequest.InspectOn;
@@ -31,6 +33,31 @@ public final class Inspections {
                 snapshot,
                 "inspection",
                 new Shown(on, seen.outcome(), seen.reason(), seen.lines(), seen.findings(), seen.traces()));
+    }
+
+    private record Elsewhere(NodeId on, String outcome, String reason, List<Finding> findings) {}
+
+    private record ShownOnAll(
+            NodeId on,
+            String outcome,
+            String reason,
+            List<String> lines,
+            List<Finding> findings,
+            List<Trace> traces,
+            List<Elsewhere> elsewhere) {}
+
+    /** The same with the results of other nodes. */
+    public static String document(
+            ClusterSnapshot snapshot, NodeId on, Inspected seen, SortedMap<NodeId, Inspected> others) {
+        var elsewhere = new ArrayList<Elsewhere>();
+        others.forEach((node, there) ->
+                elsewhere.add(new Elsewhere(node, there.outcome(), there.reason(), there.findings())));
+        return Json.document(
+                "ark.inspection/1",
+                snapshot,
+                "inspection",
+                new ShownOnAll(
+                        on, seen.outcome(), seen.reason(), seen.lines(), seen.findings(), seen.traces(), elsewhere));
     }
 
     /** Runs an inspection of a resource on the node that answers; {@code cannot} is what a kit without this ability cannot do. */

@@ -53,9 +53,10 @@ public record Plans(Ark ark) {
      * The last step before a command is submitted: warns of each {@link Impact} that has not been shown yet, and asks at a terminal if it is
      * severe. A script goes on after the warning.
      *
-     * @throws CommandFailure if the answer is no
+     * @throws CommandFailure if the answer is no, or the {@link StartProbe} refuses
      */
     void review(ClusterSnapshot snapshot, List<Command> commands) {
+        new StartProbe(ark).require(snapshot, commands);
         var impacts = Impact.of(snapshot.state(), commands, snapshot.nowMillis()).stream()
                 .filter(impact -> impact.kind() != Impact.Kind.MOVES || !ark.hasYes())
                 .filter(ark::isNew)

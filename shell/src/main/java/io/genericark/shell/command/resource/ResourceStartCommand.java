@@ -36,7 +36,7 @@ final class ResourceStartCommand extends Subcommand implements Callable<Integer>
     @Option(
             names = "--force",
             description =
-                    "start it even if it lacks a dependency; with --on, also if its kits are missing or differ there")
+                    "start it even if it lacks a dependency or already runs on another node; with --on, also if its kits are missing or differ there")
     private boolean force;
 
     @Mixin

@@ -1,0 +1,92 @@
+package io.genericark.node.checks;
+
+import io.genericark.api.Ability;
+import io.genericark.core.resource.CheckAfterRemove;
+import io.genericark.core.resource.ImpliedDependencies;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Tracking;
+import io.genericark.core.rules.candidates.KitCompatibility;
+import io.genericark.core.state.ClusterState;
+import io.genericark.kitclient.protocol.KitInfo;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Which check may be asked whether a resource runs on a node that does not own it, and what its answer is worth. Pure.
+ *
+ * @param tracking what the last owner has observed
+ * @param kit empty if it is made on demand, or not loaded
+ */
+record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit) {
+    static ProbeRule of(ClusterState state, Resource resource, List<KitInfo> kits) {
+        var name = KitCompatibility.baseName(resource.kit());
+        return new ProbeRule(
+                resource,
+                state.trackingOf(resource.tag()),
+                kits.stream()
+                        .filter(each -> each.descriptor().name().equals(name))
+                        .findFirst());
+    }
+
+    /** Kits that are made on demand decide that themselves. */
+    boolean hasStandbyCheck() {
+        return !isBlind() && (isAdapter() || has(Ability.STANDBY_CHECK));
+    }
+
+    /** A shipped kit is loaded only when it is first asked. */
+    boolean mayHaveStandbyCheck() {
+        return kit.isEmpty() ? !isBlind() : hasStandbyCheck();
+    }
+
+    /** The standby check of an agent or an init script is its quickCheck, which may pass for a stopped service, or start it. */
+    private boolean isBlind() {
+        return tracking.check() == Tracking.Check.PROMISED && !tracking.mayProbe(policy());
+    }
+
+    /** Whether an error of the standby check needs no other node for comparison. Before the first start, an init script looks like any kit. */
+    boolean trustsStandbyCheck() {
+        if (tracking.isKnown()) {
+            return tracking.check() != Tracking.Check.PROMISED || tracking.findsLocalCopy(policy());
+        }
+        return isDeclared() || ImpliedDependencies.mounts(resource) || (isAdapter() && !isAgent());
+    }
+
+    /** The {@code status} of many init scripts always succeeds. Agents are written for the probes of Pacemaker. */
+    boolean isWorthMonitoring() {
+        return hasStandbyCheck() && (isAgent() || !tracking.isKnown() || trustsStandbyCheck());
+    }
+
+    boolean trustsQuickCheck() {
+        return tracking.isKnown() ? tracking.findsLocalCopy(policy()) : isDeclared();
+    }
+
+    /** Whether its standby check also has errors for a replica that is down or damaged, as that of DRBD has. */
+    boolean checksReplica() {
+        return has(Ability.DATA_CHECK);
+    }
+
+    /** Whether a stopped service lets the check time out. */
+    boolean isSilentWhenStopped() {
+        return tracking.whenStopped() == Tracking.Answer.UNANSWERED;
+    }
+
+    private boolean isDeclared() {
+        return policy() == CheckAfterRemove.AUTO ? has(Ability.CHECK_AFTER_REMOVE) : policy() == CheckAfterRemove.ON;
+    }
+
+    private boolean isAdapter() {
+        return KitCompatibility.baseName(resource.kit()).indexOf(':') >= 0;
+    }
+
+    private boolean isAgent() {
+        return resource.kit().startsWith("ocf:");
+    }
+
+    private boolean has(Ability ability) {
+        return kit.filter(info -> info.abilities().contains(ability)).isPresent();
+    }
+
+    private CheckAfterRemove policy() {
+        return resource.policy().checkAfterRemove();
+    }
+}
