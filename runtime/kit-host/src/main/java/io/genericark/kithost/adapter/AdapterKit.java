@@ -55,8 +55,8 @@ public abstract class AdapterKit implements RecoveryKit {
         return agentParameters().map(agent -> agent.enforced(declared, given)).orElse(declared);
     }
 
-    /** Registers the release step, before anything is put in service. */
-    abstract void announce(KitContext ctx) throws KitException;
+    /** Registers the release step, before anything is put in service. A kit that must first look at the machine does so in its restore. */
+    void announce(KitContext ctx) throws KitException {}
 
     abstract void restore(AdapterRun run) throws KitException;
 

@@ -23,21 +23,27 @@ public final class Adapters {
 
     private final AdapterSettings settings;
     private final Children children;
+    private final DiskGuards disks;
     private final OcfAgents agents;
     private final FenceAgents fenceAgents;
     private final UnitHistory units = new UnitHistory();
 
     private final UnitOrder order = UnitOrder.ofThisNode();
 
-    /** Reads no kit yet. */
-    public Adapters(AdapterSettings settings, Children children) {
-        this(settings, FenceAgents.DIRECTORIES, children);
+    /**
+     * Reads no kit yet.
+     *
+     * @param scripts the directory of the shipped kits
+     */
+    public Adapters(AdapterSettings settings, Path scripts, Children children) {
+        this(settings, scripts, FenceAgents.DIRECTORIES, children);
     }
 
-    Adapters(AdapterSettings settings, List<Path> fenceDirectories, Children children) {
+    Adapters(AdapterSettings settings, Path scripts, List<Path> fenceDirectories, Children children) {
         this.settings = settings;
         this.children = children;
-        this.agents = new OcfAgents(settings, children);
+        this.disks = new DiskGuards(scripts, settings.state());
+        this.agents = new OcfAgents(settings, children, disks);
         this.fenceAgents = new FenceAgents(fenceDirectories, settings, children);
     }
 
@@ -80,7 +86,7 @@ public final class Adapters {
             return agents.find(name.substring(OCF.length()));
         }
         if (name.startsWith(SYSTEMD)) {
-            return SystemdKit.of(name.substring(SYSTEMD.length()), settings, children, units, order);
+            return SystemdKit.of(name.substring(SYSTEMD.length()), settings, children, units, order, disks);
         }
         throw unusable(
                 name,

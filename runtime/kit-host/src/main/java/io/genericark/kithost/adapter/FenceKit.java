@@ -181,11 +181,6 @@ final class FenceKit extends AdapterKit implements Fencing {
     // ---- it has no resources --------------------------------------------------------------------------------------
 
     @Override
-    void announce(KitContext ctx) {
-        // nothing of it ever runs
-    }
-
-    @Override
     void restore(AdapterRun run) throws KitException {
         throw new KitException(
                 KitException.Kind.NOT_STARTED,

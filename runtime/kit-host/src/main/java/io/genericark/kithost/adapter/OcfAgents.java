@@ -43,11 +43,13 @@ final class OcfAgents {
 
     private final AdapterSettings settings;
     private final Children children;
+    private final DiskGuards disks;
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
     private record Known(FileTime changed, long size, OcfKit kit) {}
 
-    OcfAgents(AdapterSettings settings, Children children) {
+    OcfAgents(AdapterSettings settings, Children children, DiskGuards disks) {
+        this.disks = disks;
         this.settings = settings;
         this.children = children;
     }
@@ -78,7 +80,7 @@ final class OcfAgents {
             long size = Files.size(program);
             Known kept = known.get(agent.kit());
             if (kept == null || !kept.changed.equals(changed) || kept.size != size) {
-                kept = new Known(changed, size, new OcfKit(agent, describe(agent), children));
+                kept = new Known(changed, size, new OcfKit(agent, describe(agent), children, disks));
                 known.put(agent.kit(), kept);
             }
             return kept.kit;

@@ -37,14 +37,16 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
 
     private final OcfAgent agent;
     private final OcfMetaData metaData;
+    private final DiskGuards disks;
 
     /** The parameters with which the monitor of a resource last succeeded, by tag. */
     private final Map<String, Map<String, String>> healthy = new ConcurrentHashMap<>();
 
-    OcfKit(OcfAgent agent, OcfMetaData metaData, Children children) {
+    OcfKit(OcfAgent agent, OcfMetaData metaData, Children children, DiskGuards disks) {
         super(metaData.descriptor(), children);
         this.agent = agent;
         this.metaData = metaData;
+        this.disks = disks;
     }
 
     @Override
@@ -57,6 +59,9 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
             abilities.add(Ability.STANDBY_CHECK);
         } else {
             abilities.add(Ability.NO_CHECK_AFTER_REMOVE);
+        }
+        if (isFilesystem()) { // a mount that was there before the first start says nothing against its monitor
+            abilities.add(Ability.CHECK_AFTER_REMOVE);
         }
         return Set.copyOf(abilities);
     }
@@ -86,13 +91,30 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
         return ContentHash.of(agent.program());
     }
 
-    @Override
-    void announce(KitContext ctx) {
-        ctx.letGo(OcfRelease.of(agent).step(agent, metaData, ctx));
+    private boolean isFilesystem() {
+        return agent.type().equals("Filesystem");
+    }
+
+    private Optional<DiskGuard> disk(KitContext ctx) throws KitException {
+        Map<String, String> given = ctx.parameters().asTexts();
+        return isFilesystem()
+                ? disks.of(
+                        given.getOrDefault("directory", ""),
+                        given.getOrDefault("device", ""),
+                        given.getOrDefault("options", ""))
+                : Optional.empty();
     }
 
     @Override
     void restore(AdapterRun run) throws KitException {
+        Optional<DiskGuard> disk = disk(run.ctx());
+        DiskGuard.start(disk, run, () -> {
+            run.ctx().letGo(OcfRelease.of(agent).step(agent, metaData, run.ctx(), disk));
+            start(run);
+        });
+    }
+
+    private void start(AdapterRun run) throws KitException {
         OcfRun calls = calls(run);
         refuseSeveralInstances(calls);
         boolean isPromotable = agent.isPromotable(run.ctx());
@@ -144,7 +166,7 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
         if (agent.isPromotable(run.ctx())) {
             new Promotion(calls(run)).demoteAndStop();
         } else {
-            calls(run).stop();
+            DiskGuard.stop(disk(run.ctx()), run, calls(run)::stop);
         }
     }
 
@@ -257,6 +279,10 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
     @Override
     public List<Finding> standbyCheck(KitContext ctx) throws KitException {
         return during(KitAction.STANDBY_CHECK, ctx, run -> {
+            Optional<Finding> outdated = DiskGuard.outdatedMount(disk(ctx), run);
+            if (outdated.isPresent()) {
+                return List.of(outdated.get());
+            }
             OcfRun calls = calls(run);
             ChildResult result = calls.ended("monitor", calls.probeResult());
             OcfExit seen = OcfExit.of(result.exitCode());

@@ -1,5 +1,6 @@
 package io.genericark.kithost.adapter;
 
+import java.util.Optional;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
@@ -54,7 +55,7 @@ record OcfRelease(Duration timeout, Map<String, String> parameters, String first
     }
 
     /** Writes the script that stops the resource with its current parameters. */
-    LetGoStep step(OcfAgent agent, OcfMetaData metaData, KitContext ctx) {
+    LetGoStep step(OcfAgent agent, OcfMetaData metaData, KitContext ctx, Optional<DiskGuard> disk) {
         Map<String, String> environment =
                 new HashMap<>(agent.environment(ctx, metaData, "stop", timeout.toMillis(), 0));
         parameters.forEach((name, value) -> environment.put("OCF_RESKEY_" + name, value));
@@ -69,8 +70,7 @@ record OcfRelease(Duration timeout, Map<String, String> parameters, String first
         return new ReleaseScript()
                 .environment(environment)
                 .secrets(secrets)
-                .lines(first)
-                .lines(STOP)
+                .lines(DiskGuard.release(disk, ctx, first + STOP))
                 .write(agent.settings().releaseScripts(), ctx.tag());
     }
 }

@@ -42,8 +42,9 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
     private final Children children;
     private final UnitHistory history;
     private final UnitOrder order;
+    private final DiskGuards disks;
 
-    private SystemdKit(String unit, AdapterSettings settings, Children children, UnitHistory history, UnitOrder order) {
+    private SystemdKit(String unit, AdapterSettings settings, Children children, UnitHistory history, UnitOrder order, DiskGuards disks) {
         super(
                 new KitDescriptor(
                         "systemd:" + unit, "1", "the systemd unit " + unit, List.of(), UnitTimeouts.USUAL.actions()),
@@ -53,6 +54,7 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
         this.children = children;
         this.history = history;
         this.order = order;
+        this.disks = disks;
     }
 
     /**
@@ -60,7 +62,7 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
      *
      * @param history shared by all kits of this machine
      */
-    static SystemdKit of(String unit, AdapterSettings settings, Children children, UnitHistory history, UnitOrder order)
+    static SystemdKit of(String unit, AdapterSettings settings, Children children, UnitHistory history, UnitOrder order, DiskGuards disks)
             throws KitException {
         if (!UNIT.matcher(unit).matches()) {
             throw Adapters.unusable(
@@ -75,7 +77,7 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
                     unit + " is a template, which cannot be started itself",
                     "name an instance, such as systemd:" + template.group(1) + "main");
         }
-        return new SystemdKit(unit, settings, children, history, order);
+        return new SystemdKit(unit, settings, children, history, order, disks);
     }
 
     /** The family of all units; empty without systemctl. */
@@ -110,11 +112,19 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
         return UnitTimeouts.ask(settings.systemctl(), unit, children).applyTo(descriptor());
     }
 
-    /** Does nothing: the step is registered once the unit is known to be usable. */
-    @Override
-    void announce(KitContext ctx) {}
+    /** What and Options of an active unit come from the mount table, where a bind mount looks like its disk. */
+    private Optional<DiskGuard> disk(Systemctl systemctl, UnitState state) throws KitException {
+        if (!unit.endsWith(".mount")) {
+            return Optional.empty();
+        }
+        Map<String, String> mount = systemctl.properties(unit, "Where,What,Options");
+        return disks.of(
+                mount.getOrDefault("Where", ""),
+                state.isOut() ? mount.getOrDefault("What", "") : "",
+                state.isOut() ? mount.getOrDefault("Options", "") : "");
+    }
 
-    private void leaveReleaseStep(KitContext ctx) throws KitException {
+    private void leaveReleaseStep(KitContext ctx, Optional<DiskGuard> disk) throws KitException {
         String systemctl = program(settings.systemctl())
                 .orElseThrow(() -> Systemctl.unanswered(settings.systemctl() + " is not installed"))
                 .toString();
@@ -129,7 +139,7 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
                         unit,
                         "drop_ins",
                         order.directory().map(Path::toString).orElse("")))
-                .lines(RELEASE)
+                .lines(DiskGuard.release(disk, ctx, RELEASE))
                 .write(settings.releaseScripts(), ctx.tag()));
     }
 
@@ -160,9 +170,16 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
         Systemctl systemctl = systemctl(run);
         UnitState before = systemctl.showBeforeStart(unit);
         requireUsable(before);
-        leaveReleaseStep(run.ctx());
-        run.ctx().gate().check();
-        String verb = chooseVerb.apply(before);
+        Optional<DiskGuard> disk = disk(systemctl, before);
+        DiskGuard.start(disk, run, () -> {
+            leaveReleaseStep(run.ctx(), disk);
+            run.ctx().gate().check();
+            start(run, before, chooseVerb.apply(before));
+        });
+    }
+
+    private void start(AdapterRun run, UnitState before, String verb) throws KitException {
+        Systemctl systemctl = systemctl(run);
         systemctl.forgetFailures(withParts(before));
         ChildResult result = systemctl.order(verb, List.of(unit));
         UnitState after = systemctl
@@ -203,6 +220,12 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
             if (before.load().equals("not-found") && before.isOut()) {
                 return true;
             }
+            DiskGuard.stop(disk(systemctl, before), run, () -> stop(systemctl, before));
+            return true;
+        });
+    }
+
+    private void stop(Systemctl systemctl, UnitState before) throws KitException {
             List<String> units =
                     new ArrayList<>(before.triggers()); // first: a waiting client would start the unit again
             units.addAll(withParts(before));
@@ -216,8 +239,6 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
                             "see `systemctl status " + after.id() + "` and its journal");
                 }
             }
-            return true;
-        });
     }
 
     @Override
@@ -270,6 +291,10 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
         return during(KitAction.STANDBY_CHECK, ctx, run -> {
             Systemctl systemctl = systemctl(run);
             UnitState state = systemctl.show(unit);
+            Optional<Preflight.Finding> outdated = DiskGuard.outdatedMount(disk(systemctl, state), run);
+            if (outdated.isPresent()) {
+                return List.of(outdated.get());
+            }
             Optional<UnitStarters.Starter> starter = UnitStarters.onStandby(systemctl, state);
             if (!state.isOut()) {
                 String stop = starter.map(other -> other.remedy() + "; ").orElse("") + "systemctl stop " + state.id();

@@ -47,8 +47,7 @@ record UnitState(
                 .toList();
     }
 
-    /** Parses the output for one unit; missing properties are empty. */
-    static UnitState read(String shown) {
+    static Map<String, String> properties(String shown) {
         Map<String, String> values = new HashMap<>();
         shown.lines().forEach(line -> {
             int at = line.indexOf('=');
@@ -56,6 +55,12 @@ record UnitState(
                 values.put(line.substring(0, at), line.substring(at + 1).strip());
             }
         });
+        return values;
+    }
+
+    /** Parses the output for one unit; missing properties are empty. */
+    static UnitState read(String shown) {
+        Map<String, String> values = properties(shown);
         String pid = values.getOrDefault("MainPID", "");
         return new UnitState(
                 values.getOrDefault("Id", ""),

@@ -51,6 +51,7 @@ record Machine(Path directory) {
     Adapters adapters() {
         return new Adapters(
                 settings(),
+                directory.resolve("scripts"),
                 List.of(fenceAgents()),
                 new Children(directory.resolve("output"), new ProcessMarker("ARK_RUN", directory.toString())));
     }

@@ -1,0 +1,97 @@
+package io.genericark.kithost.adapter;
+
+import io.genericark.api.KitContext;
+import io.genericark.api.KitException;
+import io.genericark.api.Preflight.Finding;
+import io.genericark.api.Preflight.Severity;
+import io.genericark.kithost.child.ChildResult;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Makes a disk that an agent or a unit mounts as safe as one of the kit {@code filesystem}. An outdated mount is neither adopted nor
+ * unmounted, and a stop counts only when the block device is free. The script {@code filesystem/delegated} decides, and lets everything pass
+ * that is no disk. Blocks as that script does.
+ *
+ * @param device empty if only the mount can tell
+ */
+record DiskGuard(Path program, String directory, String device, String options) {
+    private static final int OUTDATED = 3;
+    private static final String WARNING = "warning: ";
+
+    /** The start or the stop of the agent or unit. */
+    interface Step {
+        void run() throws KitException;
+    }
+
+    /** Runs a start, unless this node has an outdated mount. The start registers the release step, which would unmount that. */
+    static void start(Optional<DiskGuard> guard, AdapterRun run, Step start) throws KitException {
+        if (guard.isPresent()) {
+            guard.get().require("admit", run, KitException.Kind.NOT_STARTED);
+        }
+        start.run();
+        if (guard.isPresent()) {
+            guard.get().require("take", run, KitException.Kind.BROKEN);
+        }
+    }
+
+    /** Runs a stop, and then releases what the stop does not see, such as a container's copy of the mount. */
+    static void stop(Optional<DiskGuard> guard, AdapterRun run, Step stop) throws KitException {
+        if (guard.isPresent()) {
+            guard.get().require("prepare", run, KitException.Kind.BROKEN);
+        }
+        stop.run();
+        if (guard.isPresent()) {
+            guard.get().require("release", run, KitException.Kind.BROKEN);
+        }
+    }
+
+    /** The lines of a release step. They succeed only if the disk is released, and the lines of the agent or unit succeed. */
+    static String release(Optional<DiskGuard> guard, KitContext ctx, String own) {
+        return guard.map(it -> it.command("letgo", ctx).stream()
+                                .map(ReleaseScript::quoted)
+                                .collect(Collectors.joining(" "))
+                        + "\nreleased=$?\n(\n" + own + ") || exit\nexit $released\n")
+                .orElse(own);
+    }
+
+    /** For a standby check. The stop of the agent or unit would be the wrong advice for an outdated mount. */
+    static Optional<Finding> outdatedMount(Optional<DiskGuard> guard, AdapterRun run) throws KitException {
+        return guard.isEmpty() ? Optional.empty() : outdated(run.run(guard.get().command("inspect", run.ctx()), Map.of()));
+    }
+
+    private void require(String step, AdapterRun run, KitException.Kind ifOutdated) throws KitException {
+        ChildResult result = run.runLogged(command(step, run.ctx()), Map.of(), run.ctx().timeLeft());
+        Optional<Finding> outdated = outdated(result);
+        if (outdated.isPresent()) {
+            throw new KitException(
+                    ifOutdated, directory + " is left as it is", outdated.get().what(), outdated.get().next());
+        } else if (!result.succeeded()) {
+            throw new KitException(
+                    KitException.Kind.BROKEN,
+                    "the disk of " + directory + " may be in use",
+                    result.ending() == ChildResult.Ending.EXITED ? result.lastErrors() : "it does not answer",
+                    "");
+        }
+        result.out().lines().filter(line -> line.startsWith(WARNING)).forEach(line -> run.ctx()
+                .warn(line.substring(WARNING.length())));
+    }
+
+    private static Optional<Finding> outdated(ChildResult result) {
+        List<String> lines = result.out().lines().toList();
+        return result.ending() == ChildResult.Ending.EXITED && result.exitCode() == OUTDATED && lines.size() >= 2
+                ? Optional.of(new Finding(Severity.ERROR, lines.getFirst(), "", lines.getLast()))
+                : Optional.empty();
+    }
+
+    /** Of the options only {@code ro} matters, and the others may contain a password. */
+    private List<String> command(String step, KitContext ctx) {
+        List<String> all = List.of(options.split(",", -1));
+        boolean isBind = all.contains("bind") || all.contains("rbind");
+        return List.of(
+                program.toString(), step, ctx.tag(), directory, isBind ? "" : device, all.contains("ro") ? "ro" : "");
+    }
+}
