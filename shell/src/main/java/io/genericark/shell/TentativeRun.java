@@ -46,6 +46,9 @@ final class TentativeRun implements Time {
     private final List<Printed> held = new ArrayList<>();
     private State state = State.TENTATIVE;
 
+    /** Whether the last request was a probe. Every start waits for some, and would otherwise need a client's JVM. */
+    private boolean isProbing;
+
     TentativeRun(AdminRequest.Run command, Caller caller) {
         this.command = command;
         this.caller = caller;
@@ -113,11 +116,12 @@ final class TentativeRun implements Time {
     }
 
     private AdminReply askNode(AdminRequest request) {
+        isProbing = request instanceof AdminRequest.Probe;
         if (request instanceof AdminRequest.Submit) {
             if (!begin() || caller.isGone()) {
                 throw Exit.INTERRUPTED.failure("interrupted");
             }
-        } else if (!isCheap(request)) {
+        } else if (!isCheap(request) && !isProbing) {
             leaveToClient();
         }
         var reply = caller.ask(request);
@@ -163,7 +167,9 @@ final class TentativeRun implements Time {
 
     @Override
     public void pause(long millis) throws InterruptedException {
-        leaveToClient();
+        if (!isProbing) {
+            leaveToClient();
+        }
         if (caller.isGone()) {
             throw new InterruptedException("the client has disconnected");
         }

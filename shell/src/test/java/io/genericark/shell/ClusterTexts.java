@@ -50,7 +50,7 @@ final class ClusterTexts {
     static List<Text> headlines() {
         return all(
                 SOURCES.template("/core/src/", "tx\\.(info|warning|error)", 1),
-                SOURCES.argument("/core/src/", "tx\\.say", 2),
+                SOURCES.argument("/core/src/", "tx\\.addEvent", 2),
                 SOURCES.template("/core/src/", "step\\.note", 1),
                 SOURCES.template("/NodeStep", "note", 1),
                 SOURCES.result("/KitCommands", "change").stream()

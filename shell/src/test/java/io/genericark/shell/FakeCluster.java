@@ -1,16 +1,12 @@
 package io.genericark.shell;
 
-import io.genericark.api.Preflight;
-import io.genericark.core.rules.candidates.KitCompatibility;
-import io.genericark.core.rules.membership.Recovery;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.genericark.admin.Sighting;
 import io.genericark.admin.AdminAccess;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.admin.AdminServer;
 import io.genericark.admin.AdminService;
 import io.genericark.admin.NodeReport;
+import io.genericark.admin.Sighting;
 import io.genericark.api.Preflight;
 import io.genericark.codec.SubmitResult;
 import io.genericark.core.ClusterEvent;
@@ -26,6 +22,8 @@ import io.genericark.core.kit.KitReport;
 import io.genericark.core.kit.KitVersion;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.rules.candidates.KitCompatibility;
+import io.genericark.core.rules.membership.Recovery;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.rehearsal.RehearsalFindings;
@@ -45,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -105,9 +104,6 @@ public final class FakeCluster implements AdminService, AutoCloseable {
 
     /** What a probe finds of any resource on a node; by default, that it is stopped. */
     final Map<NodeId, Sighting.Verdict> sightings = new ConcurrentHashMap<>();
-
-    /** What the preflight of one resource finds on any node. */
-    volatile List<Preflight.Finding> preflight = Samples.FINDINGS;
 
     final List<AdminRequest.Probe> probes = new CopyOnWriteArrayList<>();
 

@@ -5,12 +5,15 @@ import static io.genericark.shell.FakeCluster.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.Sighting.Verdict;
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,12 +116,15 @@ class StartProbeTest {
 
         assertThat(ran.code()).isEqualTo(Exit.REFUSED.code());
         assertThat(ran.err()).contains("r0 already runs on node-a");
-        assertThat(cluster.probes).singleElement().satisfies(probe -> assertThat(probe.tags()).hasSize(30));
+        assertThat(cluster.probes)
+                .singleElement()
+                .satisfies(probe -> assertThat(probe.tags()).hasSize(30));
         assertThat(ark("cluster apply " + file + " --no-wait --force").code()).isZero();
     }
 
     @Test
     void theStartOfTheClusterIsProbed() {
+        cluster.submit(new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>()));
         ark("resource start web --no-wait");
         assertThat(ark("cluster stop --yes").code()).isZero();
         cluster.sightings.put(A, Verdict.RUNNING);

@@ -1,10 +1,10 @@
 package io.genericark.manual;
 
-import io.genericark.admin.Sighting;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Failure;
 import io.genericark.admin.AdminRequest;
 import io.genericark.admin.NodeReport;
+import io.genericark.admin.Sighting;
 import io.genericark.build.Version;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;

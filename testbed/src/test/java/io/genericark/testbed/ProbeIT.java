@@ -131,7 +131,8 @@ class ProbeIT {
     }
 
     private void mountByHand(Tag tag, NodeId node, Map<NodeId, LoopDevice> disks) throws Exception {
-        machine(node).run("mkdir -p \"$2\"; mount \"$1\" \"$2\"", String.valueOf(disks.get(node)), directory(tag, node));
+        machine(node)
+                .run("mkdir -p \"$2\"; mount \"$1\" \"$2\"", String.valueOf(disks.get(node)), directory(tag, node));
     }
 
     private static boolean isMounted(Map<NodeId, LoopDevice> disks, NodeId node) {

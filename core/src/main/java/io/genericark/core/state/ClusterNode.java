@@ -1,7 +1,5 @@
 package io.genericark.core.state;
 
-import java.util.TreeSet;
-import java.util.SortedSet;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
@@ -12,7 +10,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * One node, as committed.

@@ -1,11 +1,11 @@
 package io.genericark.core.rules.candidates;
 
-import io.genericark.core.placement.LastOwner;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.LastOwner;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.ClusterTransaction;
@@ -225,7 +225,9 @@ public final class Candidates {
                 .filter(hierarchy.members()::contains)
                 .filter(tag -> {
                     var last = state.lastOwners().get(tag);
-                    return last != null && last.ending() != LastOwner.Ending.STOPPED && !last.node().equals(id);
+                    return last != null
+                            && last.ending() != LastOwner.Ending.STOPPED
+                            && !last.node().equals(id);
                 })
                 .findFirst();
     }
@@ -234,10 +236,12 @@ public final class Candidates {
     public static SortedMap<NodeId, Tag> passedOverForCopies(
             ClusterState state, Hierarchy hierarchy, Placement placement, NodeId chosen) {
         var found = new TreeMap<NodeId, Tag>();
-        state.nodes().keySet().forEach(id -> outdatedCopy(state, hierarchy, id)
-                .filter(_ -> byPriority(state, hierarchy).compare(id, chosen) < 0)
-                .filter(_ -> !placement.failedOn().containsKey(id) && obstacle(state, hierarchy, id) == null)
-                .ifPresent(tag -> found.put(id, tag)));
+        state.nodes()
+                .keySet()
+                .forEach(id -> outdatedCopy(state, hierarchy, id)
+                        .filter(_ -> byPriority(state, hierarchy).compare(id, chosen) < 0)
+                        .filter(_ -> !placement.failedOn().containsKey(id) && obstacle(state, hierarchy, id) == null)
+                        .ifPresent(tag -> found.put(id, tag)));
         return found;
     }
 

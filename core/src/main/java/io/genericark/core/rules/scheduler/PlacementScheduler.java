@@ -414,8 +414,8 @@ public final class PlacementScheduler {
         Candidates.passedOverForKits(tx.state(), hierarchy, placement, target)
                 .forEach((node, why) -> reasons.add(Message.of("{} was skipped: {}", node, why)));
         Candidates.passedOverForCopies(tx.state(), hierarchy, placement, target)
-                .forEach((node, tag) -> reasons.add(
-                        Message.of("{} was skipped: {} runs there outside of the cluster", node, tag)));
+                .forEach((node, tag) ->
+                        reasons.add(Message.of("{} was skipped: {} runs there outside of the cluster", node, tag)));
         Candidates.passedOverForHealth(tx.state(), hierarchy, placement, target)
                 .forEach((node, why) -> reasons.add(Message.of("{} was skipped: {}", node, why)));
         Candidates.passedOverForNeighbours(tx.state(), hierarchy, placement, target)

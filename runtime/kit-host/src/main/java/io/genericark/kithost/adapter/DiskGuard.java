@@ -60,15 +60,21 @@ record DiskGuard(Path program, String directory, String device, String options) 
 
     /** For a standby check. The stop of the agent or unit would be the wrong advice for an outdated mount. */
     static Optional<Finding> outdatedMount(Optional<DiskGuard> guard, AdapterRun run) throws KitException {
-        return guard.isEmpty() ? Optional.empty() : outdated(run.run(guard.get().command("inspect", run.ctx()), Map.of()));
+        return guard.isEmpty()
+                ? Optional.empty()
+                : outdated(run.run(guard.get().command("inspect", run.ctx()), Map.of()));
     }
 
     private void require(String step, AdapterRun run, KitException.Kind ifOutdated) throws KitException {
-        ChildResult result = run.runLogged(command(step, run.ctx()), Map.of(), run.ctx().timeLeft());
+        ChildResult result =
+                run.runLogged(command(step, run.ctx()), Map.of(), run.ctx().timeLeft());
         Optional<Finding> outdated = outdated(result);
         if (outdated.isPresent()) {
             throw new KitException(
-                    ifOutdated, directory + " is left as it is", outdated.get().what(), outdated.get().next());
+                    ifOutdated,
+                    directory + " is left as it is",
+                    outdated.get().what(),
+                    outdated.get().next());
         } else if (!result.succeeded()) {
             throw new KitException(
                     KitException.Kind.BROKEN,
@@ -76,8 +82,10 @@ record DiskGuard(Path program, String directory, String device, String options) 
                     result.ending() == ChildResult.Ending.EXITED ? result.lastErrors() : "it does not answer",
                     "");
         }
-        result.out().lines().filter(line -> line.startsWith(WARNING)).forEach(line -> run.ctx()
-                .warn(line.substring(WARNING.length())));
+        result.out()
+                .lines()
+                .filter(line -> line.startsWith(WARNING))
+                .forEach(line -> run.ctx().warn(line.substring(WARNING.length())));
     }
 
     private static Optional<Finding> outdated(ChildResult result) {

@@ -1,10 +1,10 @@
 package io.genericark.kithost.adapter;
 
-import java.io.UncheckedIOException;
 import io.genericark.api.KitException;
 import io.genericark.kitclient.plugins.ContentHash;
 import io.genericark.process.FileAccess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -68,7 +68,7 @@ final class DiskGuards {
             Path draft = Files.createTempDirectory(Files.createDirectories(state), "filesystem.");
             try (Stream<Path> files = Files.list(kit)) {
                 for (Path file : files.toList()) {
-                    Files.copy(file, draft.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+                    Files.copy(file, draft.resolve(kit.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
                 }
             }
             FileAccess.CURRENT.move(draft, copy);

@@ -44,7 +44,13 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
     private final UnitOrder order;
     private final DiskGuards disks;
 
-    private SystemdKit(String unit, AdapterSettings settings, Children children, UnitHistory history, UnitOrder order, DiskGuards disks) {
+    private SystemdKit(
+            String unit,
+            AdapterSettings settings,
+            Children children,
+            UnitHistory history,
+            UnitOrder order,
+            DiskGuards disks) {
         super(
                 new KitDescriptor(
                         "systemd:" + unit, "1", "the systemd unit " + unit, List.of(), UnitTimeouts.USUAL.actions()),
@@ -62,7 +68,13 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
      *
      * @param history shared by all kits of this machine
      */
-    static SystemdKit of(String unit, AdapterSettings settings, Children children, UnitHistory history, UnitOrder order, DiskGuards disks)
+    static SystemdKit of(
+            String unit,
+            AdapterSettings settings,
+            Children children,
+            UnitHistory history,
+            UnitOrder order,
+            DiskGuards disks)
             throws KitException {
         if (!UNIT.matcher(unit).matches()) {
             throw Adapters.unusable(
@@ -226,19 +238,18 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
     }
 
     private void stop(Systemctl systemctl, UnitState before) throws KitException {
-            List<String> units =
-                    new ArrayList<>(before.triggers()); // first: a waiting client would start the unit again
-            units.addAll(withParts(before));
-            ChildResult result = systemctl.order("stop", units);
-            for (UnitState after : systemctl.settled(units, UnitState::isChanging)) {
-                if (!after.isOut()) {
-                    throw new KitException(
-                            KitException.Kind.BROKEN,
-                            after.id() + " did not stop",
-                            "it is " + after.words() + Systemctl.said(result),
-                            "see `systemctl status " + after.id() + "` and its journal");
-                }
+        List<String> units = new ArrayList<>(before.triggers()); // first: a waiting client would start the unit again
+        units.addAll(withParts(before));
+        ChildResult result = systemctl.order("stop", units);
+        for (UnitState after : systemctl.settled(units, UnitState::isChanging)) {
+            if (!after.isOut()) {
+                throw new KitException(
+                        KitException.Kind.BROKEN,
+                        after.id() + " did not stop",
+                        "it is " + after.words() + Systemctl.said(result),
+                        "see `systemctl status " + after.id() + "` and its journal");
             }
+        }
     }
 
     @Override

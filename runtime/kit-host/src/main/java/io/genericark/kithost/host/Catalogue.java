@@ -112,7 +112,10 @@ public final class Catalogue {
                 children,
                 settings.python(),
                 settings.work(),
-                new Adapters(settings.adapters(), settings.scripts().shipped().orElse(settings.scripts().own()), children),
+                new Adapters(
+                        settings.adapters(),
+                        settings.scripts().shipped().orElse(settings.scripts().own()),
+                        children),
                 new KeptKits(copies, children, settings.python(), settings.plugins()));
     }
 

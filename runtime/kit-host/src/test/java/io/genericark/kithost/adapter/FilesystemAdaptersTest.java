@@ -52,7 +52,7 @@ class FilesystemAdaptersTest {
             esac
             """;
 
-    private enum Mounter {
+    enum Mounter {
         AGENT,
         UNIT
     }
@@ -103,8 +103,8 @@ class FilesystemAdaptersTest {
             return new Mount(kit, Machine.resource(kit, "data", Map.of()));
         }
         var kit = machine.kit("ocf:heartbeat:Filesystem");
-        var parameters =
-                Map.of("device", device.toString(), "directory", directory.toString(), "fstype", type, "options", options);
+        var parameters = Map.of(
+                "device", device.toString(), "directory", directory.toString(), "fstype", type, "options", options);
         return new Mount(kit, Machine.resource(kit, "data", parameters));
     }
 

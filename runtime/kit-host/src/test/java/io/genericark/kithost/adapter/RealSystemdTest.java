@@ -89,7 +89,8 @@ class RealSystemdTest extends SystemdKitTest {
                         machine.directory().resolve("output"),
                         new ProcessMarker("ARK_RUN", machine.directory().toString())),
                 new UnitHistory(),
-                new UnitOrder(Optional.of(systemd.root().resolve("run/systemd/system"))), new DiskGuards(machine.directory(), machine.settings().state()));
+                new UnitOrder(Optional.of(systemd.root().resolve("run/systemd/system"))),
+                new DiskGuards(machine.directory(), machine.settings().state()));
         kit.restore(resource);
 
         systemd.run("systemctl start --no-block down.target");

@@ -22,7 +22,11 @@ public record AdminWiring(
         var settings = node.settings();
         var logs = new NodeLogs(settings, node.replicatedState(), delays);
         var inspections = new NodeInspections(
-                node.self(), node.replicatedState(), monitoring.executor().kitHosts(), checks.readiness(), checks.probes());
+                node.self(),
+                node.replicatedState(),
+                monitoring.executor().kitHosts(),
+                checks.readiness(),
+                checks.probes());
         var answers = new OwnAnswers(
                 logs,
                 checks.readiness(),
@@ -32,7 +36,7 @@ public record AdminWiring(
                 kits.plugins(),
                 inspections,
                 new BackgroundChecks(node.self(), Thread::startVirtualThread),
- new BackgroundChecks(node.self(), Thread::startVirtualThread));
+                new BackgroundChecks(node.self(), Thread::startVirtualThread));
         var peers = new PeerRequests(node.self(), node::state, node.log()::ask, answers::answer);
         node.log().answerWith(peers::answer);
         kits.plugins().askPeersWith(peers::ask);

@@ -1,7 +1,5 @@
 package io.genericark.node.admin;
 
-import io.genericark.node.checks.ResourceProbes;
-import java.time.Duration;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Failure;
 import io.genericark.admin.AdminRequest;
@@ -12,16 +10,23 @@ import io.genericark.kitclient.protocol.AnswerText;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.node.checks.ReadinessScheduler;
+import io.genericark.node.checks.ResourceProbes;
 import io.genericark.node.checks.StandbyPreflights;
 import io.genericark.node.common.ReplicatedState;
 import io.genericark.node.execution.KitAnswers;
 import io.genericark.node.execution.KitHosts;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Asks this node's kits to check resources, without changing anything. Blocks as long as the kits do. */
-record NodeInspections(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, ReadinessScheduler readiness, ResourceProbes probes) {
+record NodeInspections(
+        NodeId self,
+        ReplicatedState replicatedState,
+        KitHosts kitHosts,
+        ReadinessScheduler readiness,
+        ResourceProbes probes) {
     private static final Duration APPLIED_WITHIN = Duration.ofSeconds(2);
 
     /** For all resources of one request. An operator waits for it. */

@@ -1,9 +1,9 @@
 package io.genericark.node.checks;
 
-import io.genericark.node.common.Ports;
-import io.genericark.node.common.NodeProblems;
 import io.genericark.core.Diagnostic;
 import io.genericark.node.common.NodeContext;
+import io.genericark.node.common.NodeProblems;
+import io.genericark.node.common.Ports;
 import io.genericark.node.execution.KitHosts;
 import io.genericark.rehearsal.RehearsalFile;
 import java.time.Instant;

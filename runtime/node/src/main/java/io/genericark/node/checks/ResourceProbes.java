@@ -79,8 +79,7 @@ public final class ResourceProbes {
                 : Sighting.of(resource.tag(), Verdict.NOT_ASKED);
     }
 
-    private Sighting byStandbyCheck(Resource resource, FromHost.Finished answer, long end)
-            throws InterruptedException {
+    private Sighting byStandbyCheck(Resource resource, FromHost.Finished answer, long end) throws InterruptedException {
         var tag = resource.tag();
         var error = KitDiagnostics.problems(answer.findings())
                 .filter(found -> found.severity() == Severity.ERROR)
@@ -148,7 +147,7 @@ public final class ResourceProbes {
                 .filter(found -> found.severity() == Preflight.Severity.UNKNOWN)
                 .map(Preflight.Finding::what)
                 .findFirst();
-        return unknown(tag, Message.unstructured(KitDiagnostics.cut(why.orElse(answer.reason()))));
+        return unknown(tag, KitDiagnostics.reason(why.orElse(answer.reason())));
     }
 
     private static Sighting unknown(Tag tag, Message why) {

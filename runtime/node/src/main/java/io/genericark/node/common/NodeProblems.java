@@ -1,18 +1,18 @@
 package io.genericark.node.common;
 
-import io.genericark.core.Tag;
-import io.genericark.core.rules.ReportLimits;
-import java.util.TreeSet;
-import java.util.SortedSet;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
+import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.rules.ReportLimits;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

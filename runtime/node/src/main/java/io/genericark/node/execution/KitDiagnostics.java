@@ -34,6 +34,11 @@ public final class KitDiagnostics {
         return Diagnostic.unstructured(severity, finding.what(), finding.why(), finding.next());
     }
 
+    /** Why a kit has given no result. */
+    public static Message reason(String text) {
+        return Message.unstructured(cut(text));
+    }
+
     /** The findings that are problems; not what is fine or could not be checked. */
     public static Stream<Diagnostic> problems(List<Preflight.Finding> findings) {
         return findings.stream().flatMap(f -> switch (f.severity()) {

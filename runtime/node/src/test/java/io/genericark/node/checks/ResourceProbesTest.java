@@ -1,6 +1,5 @@
 package io.genericark.node.checks;
 
-import io.genericark.codec.FormatLevels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.Sighting.Verdict;
@@ -9,6 +8,7 @@ import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -58,7 +58,11 @@ class ResourceProbesTest implements StrictCheckPort {
     @BeforeEach
     void form() {
         apply(new Command.Form(
-                "test", Timing.DEFAULT, new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER)), 0, FormatLevels.NEWEST));
+                "test",
+                Timing.DEFAULT,
+                new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER)),
+                0,
+                FormatLevels.NEWEST));
         apply(new Command.Join(A, 1));
         apply(new Command.Join(B, 1));
     }
@@ -213,7 +217,12 @@ class ResourceProbesTest implements StrictCheckPort {
                 kit("init-script", Ability.QUICK_CHECK, Ability.STANDBY_CHECK),
                 kit("declared", Ability.QUICK_CHECK, Ability.CHECK_AFTER_REMOVE),
                 kit("undeclared", Ability.QUICK_CHECK),
-                kit("mirror", Ability.QUICK_CHECK, Ability.CHECK_AFTER_REMOVE, Ability.STANDBY_CHECK, Ability.DATA_CHECK));
+                kit(
+                        "mirror",
+                        Ability.QUICK_CHECK,
+                        Ability.CHECK_AFTER_REMOVE,
+                        Ability.STANDBY_CHECK,
+                        Ability.DATA_CHECK));
     }
 
     @Override

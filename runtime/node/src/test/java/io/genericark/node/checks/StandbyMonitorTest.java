@@ -1,6 +1,5 @@
 package io.genericark.node.checks;
 
-import io.genericark.core.resource.ResourceState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.Ability;
@@ -16,6 +15,7 @@ import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.kitclient.protocol.FromHost;
@@ -65,7 +65,8 @@ class StandbyMonitorTest implements StrictCheckPort {
         monitor.tick();
 
         assertThat(monitor.problems()).singleElement().satisfies(problem -> {
-            assertThat(problem.on(B).text()).isEqualTo("on b, app runs, although that node does not own it: app.service is active");
+            assertThat(problem.on(B).text())
+                    .isEqualTo("on b, app runs, although that node does not own it: app.service is active");
             assertThat(problem.next()).isEqualTo("on b: systemctl stop app");
         });
 
@@ -127,7 +128,8 @@ class StandbyMonitorTest implements StrictCheckPort {
         assertThat(checked).containsExactly(APP, new Tag("disk"), new Tag("web"));
         assertThat(monitor.problems())
                 .first()
-                .satisfies(problem -> assertThat(problem.what()).isEqualTo("app runs, although that node does not own it"));
+                .satisfies(problem ->
+                        assertThat(problem.what()).isEqualTo("app runs, although that node does not own it"));
         assertThat(monitor.problems())
                 .last()
                 .satisfies(problem ->

@@ -163,7 +163,8 @@ final class CibResources {
     }
 
     private TranslatedResource equivalent(XmlElement primitive) {
-        return new FilesystemAgent(cib, primitive).translate().orElseGet(() -> agents.translate(primitive));
+        var mount = new FilesystemAgent(cib, primitive).translate();
+        return mount.isPresent() ? mount.get() : agents.translate(primitive);
     }
 
     /** Its operations and meta attributes say how Pacemaker monitors the device. Here, every node checks it regularly. */

@@ -95,7 +95,10 @@ record FenceDevice(XmlElement element, String type, Attributes parameters) {
                 listed(nodes).stream(), hostMap().stream().flatMap(entry -> nodes.named(entry.getKey()).stream()));
         var hasPlug = plug().isPresent();
         var hasAddress = Stream.of("ip", "ipaddr").anyMatch(parameters.names()::contains);
-        return named.distinct().count() > 1 && (hasPlug || hasAddress) && !hasTwoPlugs() && plugs(nodes).isEmpty()
+        return named.distinct().count() > 1
+                        && (hasPlug || hasAddress)
+                        && !hasTwoPlugs()
+                        && plugs(nodes).isEmpty()
                 ? Optional.of(
                         hasPlug && !isOfOneMachine()
                                 ? "The device " + element.id() + " has one plug, which cannot fence two machines"

@@ -101,7 +101,8 @@ class FilesystemAgentTest {
 
         assertThat(created(translation)).contains("--kit ocf:heartbeat:Filesystem");
         assertThat(translation.remarks()).extracting(Remark::text).containsExactly("data keeps its agent: " + why);
-        assertThat(TranslationText.of(translation, Language.JAPANESE)).doesNotContain("keeps its", " the kit ", "lacks");
+        assertThat(TranslationText.of(translation, Language.JAPANESE))
+                .doesNotContain("keeps its", " the kit ", "lacks");
     }
 
     @Test

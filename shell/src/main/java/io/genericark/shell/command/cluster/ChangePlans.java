@@ -1,6 +1,5 @@
 package io.genericark.shell.command.cluster;
 
-import io.genericark.shell.command.common.StartProbe;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
@@ -17,6 +16,7 @@ import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.KitLoading;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.StartProbe;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.syntax.ShownValues;
 import io.genericark.shell.definition.Change;

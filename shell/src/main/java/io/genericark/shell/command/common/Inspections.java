@@ -1,7 +1,5 @@
 package io.genericark.shell.command.common;
 
-import java.util.SortedMap;
-import java.util.ArrayList;
 import io.genericark.admin.AdminReply.Inspected;
 import io.genericark.admin.AdminRequest.Inspect;
 import io.genericark.admin.AdminRequest.InspectOn;
@@ -15,7 +13,9 @@ import io.genericark.core.Tag;
 import io.genericark.messages.Language;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,8 +50,8 @@ public final class Inspections {
     public static String document(
             ClusterSnapshot snapshot, NodeId on, Inspected seen, SortedMap<NodeId, Inspected> others) {
         var elsewhere = new ArrayList<Elsewhere>();
-        others.forEach((node, there) ->
-                elsewhere.add(new Elsewhere(node, there.outcome(), there.reason(), there.findings())));
+        others.forEach(
+                (node, there) -> elsewhere.add(new Elsewhere(node, there.outcome(), there.reason(), there.findings())));
         return Json.document(
                 "ark.inspection/1",
                 snapshot,

@@ -27,7 +27,10 @@ public record StartProbe(Ark ark) {
 
     /** Fails if these commands would start a second copy of a resource, unless the command line has {@code --force}. */
     public void require(ClusterSnapshot snapshot, List<Command> commands) {
-        if (!ark.node().runsServices() || commands.stream().noneMatch(StartProbe::starts) || ark.hasOption("--force") || !snapshot.hasQuorum()) {
+        if (!ark.node().runsServices()
+                || commands.stream().noneMatch(StartProbe::starts)
+                || ark.hasOption("--force")
+                || !snapshot.hasQuorum()) {
             return;
         }
         var after = Plans.after(snapshot, commands);

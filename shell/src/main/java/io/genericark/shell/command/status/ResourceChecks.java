@@ -90,7 +90,9 @@ record ResourceChecks(Ark ark, CheckedNode node, Tag tag) {
             var why = reply instanceof AdminReply.Failed(var _, Message text) ? text : Message.of("it is not online");
             found.put(
                     other,
-                    reply instanceof Inspected seen ? seen : new Inspected("UNKNOWN", why.text(), List.of(), List.of()));
+                    reply instanceof Inspected seen
+                            ? seen
+                            : new Inspected("UNKNOWN", why.text(), List.of(), List.of()));
         }
         return found;
     }

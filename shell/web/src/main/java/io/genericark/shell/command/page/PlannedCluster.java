@@ -15,6 +15,7 @@ import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * A copy of the cluster, in which every node does its part at once. Commands have the same results here as on the cluster, and change nothing.
@@ -57,6 +58,9 @@ final class PlannedCluster implements NodeAccess.Transport {
             }
             return submit(submit.command());
         }
+        if (request instanceof AdminRequest.Probe probe) {
+            return probe(probe);
+        }
         var changesNothing = request instanceof AdminRequest.Kits
                 || request instanceof AdminRequest.OneKit
                 || ((request instanceof AdminRequest.Inspect || request instanceof AdminRequest.InspectOn)
@@ -64,6 +68,16 @@ final class PlannedCluster implements NodeAccess.Transport {
         return changesNothing
                 ? node.forward(request)
                 : new AdminReply.Failed(Failure.UNAVAILABLE, Message.of("a plan does not ask this"));
+    }
+
+    /** The nodes know nothing of a resource that only this plan has created. */
+    private AdminReply probe(AdminRequest.Probe probe) {
+        var known = new TreeSet<>(probe.tags());
+        known.retainAll(original.state().resources().keySet());
+        return known.isEmpty() || inspections == Inspections.SKIPPED
+                ? new AdminReply.Probed(List.of())
+                : node.forward(new AdminRequest.Probe(
+                        probe.node(), probe.id(), original.state().index(), known));
     }
 
     private AdminReply submit(Command command) {
