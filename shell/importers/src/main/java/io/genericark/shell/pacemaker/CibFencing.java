@@ -162,13 +162,18 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
     }
 
     private void holdForMissingDevices(List<FenceDevice> devices) {
-        var why = devices.stream()
-                .flatMap(device -> device.whyTooFew(nodes).stream())
-                .findFirst();
-        cib.draft.holdAll(
-                line(devices),
-                "Add the fence device of each node to cluster set fencing"
-                        + why.map(text -> ". " + text).orElse("") + ": docs/guides/fencing.md");
+        var step = "Add the fence device of each node to cluster set fencing: docs/guides/fencing.md";
+        for (var device : devices) {
+            if (device.isOneForSeveral(nodes)) {
+                var id = device.element().id();
+                step = device.isNamedByPlug()
+                        ? "Add the fence device of each node to cluster set fencing. The device " + id
+                                + " has one plug, which cannot fence two machines: docs/guides/fencing.md"
+                        : "Add the fence device of each node to cluster set fencing. The device " + id
+                                + " has one address, which cannot fence two machines: docs/guides/fencing.md";
+            }
+        }
+        cib.draft.holdAll(line(devices), step);
     }
 
     /** Since Pacemaker 2.0, the agents notice who calls them, and leave the time limit to the caller. */

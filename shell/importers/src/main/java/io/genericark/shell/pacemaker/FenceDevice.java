@@ -89,21 +89,20 @@ record FenceDevice(XmlElement element, String type, Attributes parameters) {
                 : list.stream().flatMap(name -> nodes.named(name).stream()).toList();
     }
 
-    /** Why it fences no node, if it is given several nodes and can reach only one machine. */
-    Optional<String> whyTooFew(CibNodes nodes) {
+    /** Whether it fences no node, because it is given several and can reach only one machine. */
+    boolean isOneForSeveral(CibNodes nodes) {
         var named = Stream.concat(
                 listed(nodes).stream(), hostMap().stream().flatMap(entry -> nodes.named(entry.getKey()).stream()));
-        var hasPlug = plug().isPresent();
         var hasAddress = Stream.of("ip", "ipaddr").anyMatch(parameters.names()::contains);
         return named.distinct().count() > 1
-                        && (hasPlug || hasAddress)
-                        && !hasTwoPlugs()
-                        && plugs(nodes).isEmpty()
-                ? Optional.of(
-                        hasPlug && !isOfOneMachine()
-                                ? "The device " + element.id() + " has one plug, which cannot fence two machines"
-                                : "The device " + element.id() + " has one address, which cannot fence two machines")
-                : Optional.empty();
+                && (plug().isPresent() || hasAddress)
+                && !hasTwoPlugs()
+                && plugs(nodes).isEmpty();
+    }
+
+    /** Whether its plug chooses the machine, and not its address. */
+    boolean isNamedByPlug() {
+        return plug().isPresent() && !isOfOneMachine();
     }
 
     /** With both a plug and another name in the map, Pacemaker passes only the plug or both, depending on its version. */
