@@ -101,7 +101,7 @@ final class ComparisonCluster implements AutoCloseable {
             node.run(ArkBuild.PRESENT.classPath());
             node.start();
             var off = "node maintenance " + id + " off --wait 4m";
-            succeed(ArkBuild.PRESENT.run(node, off), off);
+            eventually().untilAsserted(() -> succeed(ArkBuild.PRESENT.run(node, off), off));
         }
         build = ArkBuild.PRESENT;
         start();
