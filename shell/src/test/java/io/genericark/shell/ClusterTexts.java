@@ -148,7 +148,7 @@ final class ClusterTexts {
 
     /** The messages that have no values. {@link MessageCatalogueTest} checks the others. */
     static List<Text> phrases() {
-        var calls = "Message\\.of|page\\.translate|Exit\\.\\w+\\.failure|(ark\\.)?(printErr|translate|tell|say)";
+        var calls = "Message\\.of|page\\.translate|Exit\\.\\w+\\.failure|(ark\\.)?(printErr|translate)";
         return arguments("/(core|shell|shell/[a-z]+)/src/", calls, 0, 0).stream()
                 .filter(each -> !each.text().contains("{}") && !each.text().contains(SourceTexts.VALUE))
                 .toList();

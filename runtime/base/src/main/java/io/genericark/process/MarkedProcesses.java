@@ -125,7 +125,7 @@ public final class MarkedProcesses {
         return killAll(marks, NewProcesses.ALL, within);
     }
 
-    /** As {@link #killAll(Set, Duration)}, but outside the control group of the marks only the candidates are looked at. */
+    /** Kills like {@link #killAll(Set, Duration)}, but outside the control group of the marks it examines only the candidates. */
     public static Killed killAll(Set<ProcessMarker> marks, NewProcesses candidates, Duration within) {
         return GROUPS.killAll(marks, candidates, within);
     }

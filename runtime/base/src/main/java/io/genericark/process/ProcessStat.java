@@ -58,7 +58,7 @@ public record ProcessStat(
         return Long.parseLong(fields[field - 3]);
     }
 
-    /** Whether it has ended; of a process with threads only its first thread. */
+    /** Whether the process has ended. For one with threads, this tells only about its first thread. */
     public boolean isDead() {
         return state == 'Z' || state == 'X';
     }

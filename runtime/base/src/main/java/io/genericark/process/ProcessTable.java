@@ -43,7 +43,7 @@ public final class ProcessTable {
         }
     }
 
-    /** All of them, without order. */
+    /** All processes of this machine, in no particular order. */
     public static List<Entry> all() {
         return Processes.CURRENT.all();
     }

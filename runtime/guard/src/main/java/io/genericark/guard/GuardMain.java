@@ -101,7 +101,7 @@ public final class GuardMain {
         }
     }
 
-    /** Without a usable watchdog, the machine is protected by its guard alone. */
+    /** Opens the configured watchdog. If that fails it only sends a notice, and the machine is protected by its guard alone. */
     private static Watchdog watchdog(String device, GuardOutput output) {
         if (device.isEmpty()) {
             return Watchdog.NONE;

@@ -42,7 +42,7 @@ final class ReleaseWarmUp {
         Files.delete(directory);
     }
 
-    /** No adapter can have the broadcast address. */
+    /** Release steps that change nothing. One removes the broadcast address, which no adapter can have. */
     private static List<List<String>> idleSteps() {
         List<String> command = Processes.CURRENT.idleCommand();
         return NetworkAdapters.ofMachine().isPresent()

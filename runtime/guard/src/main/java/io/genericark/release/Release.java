@@ -24,7 +24,7 @@ public final class Release {
     /** Every process that a node's resources consist of carries this variable. */
     public static final String GUARD = "ARK_GUARD";
 
-    /** And this one, with the resource's tag. */
+    /** The variable that holds the resource's tag in the environment of its processes. */
     public static final String TAG = "ARK_TAG";
 
     /** A process that carries one of these counts as part of what is released. */
@@ -32,7 +32,7 @@ public final class Release {
 
     private static final long KILL_RESERVE_MILLIS = 500;
 
-    /** On a busy machine it takes a while to identify every process; this delays only the answer. */
+    /** The time for the last search for processes. On a busy machine it takes a while to identify each; this delays only the answer. */
     private static final Duration LAST_CHECK = Duration.ofSeconds(2);
 
     private final HeldFiles files;
@@ -134,7 +134,7 @@ public final class Release {
         return new Result(left, took);
     }
 
-    /** Empty when there were no processes to end. */
+    /** How long it took to end the processes; empty when there were none. */
     private static Optional<Took> ofProcesses(
             ProcessKiller.Killed first, ProcessKiller.Killed last, long began, long fenceMillis) {
         if (first.ended() + last.ended() == 0) {

@@ -392,7 +392,7 @@ class GuardLoopTest {
         awaitReport(Cause.CLOCK_JUMPED);
     }
 
-    /** After this, the loop has checked the clocks. */
+    /** Sends an order and waits for the answer, by which time the loop has checked the clocks. */
     private void awaitAnswerTo(Order order, int times) {
         orders.add(order);
         await().until(() -> releaseAnswers(0, ReleaseOutcome.Done.class) >= times);

@@ -244,7 +244,7 @@ class GuardTest {
         assertThat(directory.resolve("guard.log")).content().contains("takes over what is left");
     }
 
-    /** On a busy machine it may take a moment until it is certain that no process is marked. */
+    /** Waits until no process is marked, which on a busy machine may take a moment to be certain. */
     private void awaitNothingMarked() {
         await().until(() -> MarkedProcesses.find(mark).isEmpty());
     }

@@ -73,7 +73,7 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
         lease(Duration.ofHours(1));
     }
 
-    /** With the OCF agents below this root instead of the machine's. */
+    /** A host with the OCF agents below this root instead of the machine's. */
     static HostUnderTest withAgents(Path directory, Path ocfRoot) throws IOException {
         AdapterSettings usual = usualAdapters(directory);
         var adapters = new AdapterSettings(ocfRoot, usual.systemctl(), usual.work(), usual.state());
@@ -122,7 +122,7 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
         return unlessDead(ready);
     }
 
-    /** What it said last of its kits; nothing at first. */
+    /** What the kit-host last said about its kits; nothing at first. */
     FromHost.Ready latest() {
         return latest;
     }
@@ -146,7 +146,7 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
         return answer(start(kit, action, tag, parameters, epoch, timeoutMillis));
     }
 
-    /** In a cluster whose log says this about the resource. */
+    /** Runs an action in a cluster whose log says these facts about the resource. */
     FromHost.Finished run(String kit, KitAction action, String tag, String id, ClusterFacts facts) {
         return run(kit, action, tag, id, facts, 90_000);
     }

@@ -31,7 +31,7 @@ class OcfCallsTest {
     private static final String KIT = "ocf:test:ledger";
     private static final long PATIENCE_MILLIS = 90_000;
 
-    /** For a start of 100 s, a stop of 80 s and a monitor of 70 s. */
+    /** The policy for an agent with a start of 100 s, a stop of 80 s and a monitor of 70 s. */
     private static final ActionTimeouts POLICY =
             new ActionTimeouts(seconds(170), seconds(80), seconds(70), seconds(250));
 
@@ -288,7 +288,7 @@ class OcfCallsTest {
         assertThat(finished.outcome()).as(finished.reason()).isEqualTo(Outcome.OK);
     }
 
-    /** As the guard does. */
+    /** Runs the resource's release step as the guard does. */
     private void release(String tag) throws IOException, InterruptedException {
         var step = new ProcessBuilder(host.releaseSteps(tag).getFirst())
                 .redirectErrorStream(true)

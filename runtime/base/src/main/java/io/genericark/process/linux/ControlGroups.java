@@ -222,7 +222,7 @@ public final class ControlGroups {
         }
     }
 
-    /** A node has hundreds of groups, and that of a resource is directly inside it. */
+    /** The subgroups worth searching. A node has hundreds, but that of a resource is directly inside it, and is found by name. */
     private static List<Path> candidates(Path group, List<String> wanted) {
         for (String name : wanted) {
             if (name.startsWith(OF_A_RESOURCE) && name(group).startsWith(OUTERMOST)) {
@@ -257,7 +257,7 @@ public final class ControlGroups {
         return inside;
     }
 
-    /** Never creates the file: in a group that is gone there is nothing to do. */
+    /** Writes to a file of a group, but never creates it: in a group that is gone there is nothing to do. */
     private static void write(Path file, String text) throws IOException {
         Files.write(file, text.getBytes(StandardCharsets.UTF_8), StandardOpenOption.WRITE);
     }

@@ -117,7 +117,7 @@ final class LinuxGroups implements ProcessGroups {
         }
     }
 
-    /** Also pauses on an interrupted thread, which stays interrupted. */
+    /** Pauses between two scans, also on an interrupted thread, which stays interrupted. */
     private static void pause() {
         boolean interrupted = Thread.interrupted();
         LockSupport.parkNanos(BETWEEN_SCANS_NANOS);

@@ -39,7 +39,7 @@ final class LinuxProcesses implements Processes {
     private static final int SESSION_FIELD = 3;
     private static final int SCHEDULING_POLICY_FIELD = 38;
 
-    /** In a session of its own, so that signals to the node's process group do not reach it. */
+    /** Wraps the guard's command in a session of its own, so that signals to the node's process group do not reach it. */
     @Override
     public List<String> guardCommand(List<String> java) {
         return joined(List.of("setsid", "sh", "-c", GUARD_WRAPPER, "ark-guard"), java);
@@ -89,7 +89,7 @@ final class LinuxProcesses implements Processes {
         return variables.stream().allMatch(name -> Shell.NAME.matcher(name).matches());
     }
 
-    /** It enters its control group before it starts a session. */
+    /** Whether the process leads a session, which it starts only after it has entered its control group. */
     @Override
     public boolean hasEnteredGroups(Process process) {
         String pid = Long.toString(process.pid());

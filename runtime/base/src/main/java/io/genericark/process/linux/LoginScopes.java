@@ -55,7 +55,7 @@ public final class LoginScopes {
         }
     }
 
-    /** For processes that carry this mark, or were started by a process in its group. */
+    /** @param node the mark of the processes to watch; those that a process in its group has started count too */
     public LoginScopes(ProcessMarker node) {
         this.node = node;
     }

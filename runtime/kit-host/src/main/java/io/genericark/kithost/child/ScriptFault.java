@@ -142,12 +142,12 @@ public record ScriptFault(String why, String next, Optional<Path> interpreter) {
         }
     }
 
-    /** The same with another remedy. */
+    /** A copy with another remedy. */
     public ScriptFault withNext(String other) {
         return new ScriptFault(why, other, interpreter);
     }
 
-    /** For the action that needed the script. A restore has started nothing then. */
+    /** The exception for the action that needed the script. A restore has started nothing then. */
     public KitException exception(KitAction action) {
         KitException.Kind kind = action == KitAction.RESTORE ? KitException.Kind.NOT_STARTED : KitException.Kind.DENIED;
         return new KitException(kind, action.word() + " did not run", why, next);

@@ -31,7 +31,10 @@ final class ActionObserver {
         this.tracked = resources.of(request);
     }
 
-    /** Only a node decides from observations, and an administrator's trace may run another version of the kit. */
+    /**
+     * Whether an action's processes are observed. Only a node decides from observations, and an administrator's trace may
+     * run another version of the kit.
+     */
     static boolean observes(ActionRequest request) {
         return OBSERVED.contains(request.action())
                 && !request.traced()

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  */
 final class StartCheck {
 
-    /** Of the action's time, for its answer. */
+    /** The part of the action's time that is kept for its answer. */
     private static final Duration RESERVE = Duration.ofMillis(500);
 
     private static final Duration SLOW = Duration.ofSeconds(2);

@@ -92,7 +92,7 @@ final class Dispatch {
         return count("\\b(?:exit|return)(?:[ \t]+/[bB])?[ \t(]+" + number) > 0;
     }
 
-    /** Such a script succeeds for every word that it does not know. */
+    /** Whether the script ends with a {@code case} that has no default, and so succeeds for every word that it does not know. */
     boolean endsWithCaseWithoutDefault() {
         return code.statements().strip().endsWith("esac")
                 && !OTHERWISE.matcher(code.statements()).find();

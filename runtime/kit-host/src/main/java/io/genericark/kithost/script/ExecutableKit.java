@@ -428,7 +428,10 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
                 + description(location);
     }
 
-    /** To a file that has a check, 3 means what it means to init scripts and {@code systemctl}: the service is stopped. */
+    /**
+     * Whether an exit code means that the check cannot tell. To a file that has a check, 3 means what it means to init
+     * scripts and {@code systemctl}: the service is stopped.
+     */
     private boolean cannotTell(int exitCode) {
         return verbs.isInitScript()
                 ? exitCode == STATUS_UNKNOWN

@@ -151,7 +151,10 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         }
     }
 
-    /** A sandboxed script can act only through {@code ctx}. In a cluster, this saves a remove that may have the same mistake. */
+    /**
+     * Whether a failed restore has certainly started nothing, since a sandboxed script can act only through {@code ctx}. In
+     * a cluster, this saves a remove that may have the same mistake.
+     */
     private boolean hasStartedNothing(KitAction action, KitContext ctx, HostFunctions host) {
         return action == KitAction.RESTORE
                 && ctx.ownership().owner().isPresent()
@@ -237,7 +240,7 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         return Answers.findings(action, call(action, ctx, processes));
     }
 
-    /** Only {@code true} is a confirmation: a script that returns nothing may have forgotten to wait. */
+    /** Calls the script's fence. Only {@code true} is a confirmation: a script that returns nothing may have forgotten to wait. */
     @Override
     void shutDown(KitContext ctx, ActionProcesses processes) throws KitException {
         JsonNode answer = call(KitAction.FENCE, ctx, processes);

@@ -71,12 +71,12 @@ public record InstalledKit(
         return ExecutableKit.loadFile(entry, children);
     }
 
-    /** Whether it is a jar or zip. */
+    /** Whether the kit is a jar or zip. */
     boolean isJar() {
         return PluginFiles.isArchive(entry.toString()) && !Files.isDirectory(snapshot);
     }
 
-    /** Whether it runs from the scripts directory itself. */
+    /** Whether the kit runs from the scripts directory itself. */
     public boolean runsInPlace() {
         return kit.filter(ExecutableKit.class::isInstance).isPresent();
     }

@@ -106,12 +106,12 @@ public final class KeptKit {
         return fact("name");
     }
 
-    /** Whether it is a jar or zip. */
+    /** Whether the kit is a jar or zip. */
     public boolean isJar() {
         return Boolean.parseBoolean(fact("jar"));
     }
 
-    /** As nodes compare it. */
+    /** The hash by which nodes compare this version of the kit. */
     public String hash() {
         return fact("hash");
     }
@@ -155,7 +155,7 @@ public final class KeptKit {
         }
     }
 
-    /** No resource is in service with it any more. */
+    /** Frees this version, once no resource is in service with it any more. */
     void close() {
         loader.closeAllBut(List.of());
     }

@@ -35,7 +35,7 @@ record LoadedScript(
      */
     record Version(String hash, String key) {
 
-        /** For files that cannot be read. */
+        /** The version of files that cannot be read. */
         static final Version NONE = new Version("", "");
     }
 
@@ -63,17 +63,17 @@ record LoadedScript(
         return cause != RefusedFile.Cause.FAULTY;
     }
 
-    /** Whether it need not be read again for this version of its files. */
+    /** Whether the script is up to date for this version of its files, and need not be read again. */
     boolean isStill(Version there) {
         return !undecided() && version.key().equals(there.key());
     }
 
-    /** Whether it neither is nor looks like a kit. */
+    /** Whether the file is a helper: it neither is nor looks like a kit. */
     boolean isHelper() {
         return kit.isEmpty() && refusal.isEmpty();
     }
 
-    /** The same files with an updated version, now that the helpers are known. */
+    /** A copy with an updated version, for when the helpers are known. */
     LoadedScript with(Version known) {
         boolean current = refusal.isEmpty();
         return new LoadedScript(

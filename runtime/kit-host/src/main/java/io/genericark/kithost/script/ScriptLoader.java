@@ -41,7 +41,6 @@ final class ScriptLoader {
     private final Python python;
     private final Set<GraalPythonFile> open = ConcurrentHashMap.newKeySet();
 
-    /** For a scripts directory. */
     ScriptLoader(Path directory, Children children, Python python) {
         this.directory = directory;
         this.children = children;

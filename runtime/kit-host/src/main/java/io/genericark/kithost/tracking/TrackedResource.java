@@ -172,7 +172,10 @@ public final class TrackedResource {
         }
     }
 
-    /** An edit may have repaired a check that could not tell. One that said healthy stays out of use until it is asked again. */
+    /**
+     * Discards an inconclusive answer if the kit has changed, because an edit may have repaired the check. One that said
+     * healthy stays out of use until it is asked again.
+     */
     public void runsVersion(Supplier<String> version) {
         if (record.whenStopped() == Answer.UNKNOWN && !record.version().equals(version.get())) {
             record(record.answered(Answer.NOT_ASKED, ""));

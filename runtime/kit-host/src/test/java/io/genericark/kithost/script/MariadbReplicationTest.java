@@ -305,7 +305,7 @@ class MariadbReplicationTest {
         assertThat(Files.getOwner(ofRoot).getName()).isEqualTo("root");
     }
 
-    /** As in the manual: the first node has the data and is trusted once, and the others copy it. */
+    /** Sets up replication as in the manual: the first node has the data and is trusted once, and the others copy it. */
     private void begin(Node first, Node... others) throws Exception {
         first.server.install(ACCOUNT);
         kit.restore(first.member());

@@ -51,7 +51,10 @@ public final class ReadinessScheduler {
     /** A problem is checked again this often, so that it disappears soon after it is fixed. */
     static final Duration AGAIN = Duration.ofMinutes(5);
 
-    /** One missing route may cut off hundreds of subnets, and the cluster's state keeps these texts. */
+    /**
+     * The most problems that are kept of one preflight: one missing route may cut off hundreds of subnets, and the
+     * cluster's state keeps these texts.
+     */
     private static final int MOST_OF_PREFLIGHT = 10;
 
     private static final int MOST_OF_REHEARSALS = 5;
@@ -173,7 +176,7 @@ public final class ReadinessScheduler {
                         && StandbyPreflights.isRegular(outside.state(), resource, outside.kits()));
     }
 
-    /** Whether it has come into service here since that check, which shows that a restore does not fail. */
+    /** Whether the resource has come into service here since its last check, which shows that a restore does not fail. */
     private static boolean wasRestored(@Nullable Result last, long epoch) {
         return last != null && epoch != 0 && epoch != last.epoch();
     }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** What a preflight can tell on a node that does not have the resource in service. A kit sees only its machine; this adds the cluster. Pure. */
 public final class StandbyPreflights {
-    /** OCF has no way to declare this. */
+    /** The OCF agents that are known to manage an address; OCF has no way to declare that. */
     private static final Set<String> OCF_ADDRESSES = Set.of("ocf:heartbeat:IPaddr", "ocf:heartbeat:IPaddr2");
 
     private StandbyPreflights() {}

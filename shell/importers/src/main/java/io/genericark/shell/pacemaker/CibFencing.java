@@ -176,7 +176,7 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
         cib.draft.holdAll(line(devices), step);
     }
 
-    /** Since Pacemaker 2.0, the agents notice who calls them, and leave the time limit to the caller. */
+    /** Whether the CIB is of Pacemaker 2.0 or later, where the agents notice who calls them, and leave the time limit to the caller. */
     private boolean agentsRanWithoutTimeouts() {
         return cib.options
                 .get("dc-version")

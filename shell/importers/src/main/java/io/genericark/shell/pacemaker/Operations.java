@@ -151,7 +151,7 @@ final class Operations {
 
     // ---- checks ---------------------------------------------------------------------------------------------------
 
-    /** Whether it is a monitor that recurs where the resource runs. */
+    /** Whether an operation is a monitor that recurs where the resource runs. */
     private boolean isMonitorOfOwner(Operation operation) {
         var interval = operation.get("interval");
         var isProbe = interval.isEmpty() || Interval.millis(interval).orElse(-1) == 0;
@@ -216,7 +216,7 @@ final class Operations {
 
     // ---- times ----------------------------------------------------------------------------------------------------
 
-    /** A unit is active as soon as it has started, so only an agent needs the delay. */
+    /** Translates a monitor's start delay. A unit is active as soon as it has started, so only an agent needs the delay. */
     private long startDelay(Optional<Operation> monitor) {
         var millis = monitor.map(each -> millis(each, START_DELAY).orElse(0)).orElse(0L);
         if (millis > 0 && isOcf()) {
@@ -229,7 +229,10 @@ final class Operations {
         return 0;
     }
 
-    /** A restore is a start and the first monitor, and a recovery is a stop before that. Each of them has its own timeout. */
+    /**
+     * Derives the timeouts. A restore is a start and the first monitor, and a recovery is a stop before that; each of those
+     * has its own timeout.
+     */
     private void timeouts(Runner runner, Operation start, Operation stop, Operation monitor, long delay) {
         var starting = timeout(runner, start);
         var stopping = timeout(runner, stop);

@@ -201,9 +201,4 @@ public final class Ark {
     public void printErr(Message message) {
         console.printErr(translate(message));
     }
-
-    /** Another name for {@link #translate(String, Object...)}. */
-    public String say(String template, @Nullable Object... values) {
-        return translate(template, values);
-    }
 }

@@ -110,9 +110,4 @@ public abstract class Subcommand {
     protected final void printErr(String template, @Nullable Object... values) {
         ark().printErr(template, values);
     }
-
-    /** Another name for {@link #printErr(String, Object...)}. */
-    protected final void tell(String template, @Nullable Object... values) {
-        printErr(template, values);
-    }
 }

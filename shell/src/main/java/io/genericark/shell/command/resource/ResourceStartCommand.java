@@ -53,9 +53,9 @@ final class ResourceStartCommand extends Subcommand implements Callable<Integer>
         var state = snapshot().state();
         Hierarchies.withDescendants(state, tag).stream()
                 .flatMap(member -> TrackingProblems.notes(state, member))
-                .forEach(note -> tell("warning: {}", note.message()));
+                .forEach(note -> printErr("warning: {}", note.message()));
         if (state.placementOf(tag).restoredWith().containsKey(tag)) {
-            tell(
+            printErr(
                     "note: {} was in service already, and keeps its old parameters. Next: ark resource set {} --now",
                     tag,
                     tag);

@@ -143,7 +143,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
                 .filter(problem -> subject == null
                         || Hierarchies.of(state, tag()).members().contains(new Tag(problem.subject())))
                 .forEach(problem ->
-                        tell(problem.severity() == Severity.INFO ? "note: {}" : "warning: {}", problem.message()));
+                        printErr(problem.severity() == Severity.INFO ? "note: {}" : "warning: {}", problem.message()));
         return exit.code();
     }
 
@@ -253,7 +253,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
             if (config != null) {
                 throw Exit.USAGE.failure("{} cannot be used. Next: ark config check {}", file, file);
             }
-            tell("note: {} cannot be used, so the defaults apply", file);
+            printErr("note: {} cannot be used, so the defaults apply", file);
             return Optional.empty();
         }
     }
@@ -279,7 +279,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         throw Exit.USAGE.failure("{} is not in S3. Next: leave out --store; ark init checks a directory", place);
     }
 
-    /** Empty if another node cannot be checked now. */
+    /** Runs the preflights on the chosen node; empty if that is another node and cannot be checked now. */
     private Optional<List<Examination>> examine(ClusterSnapshot snapshot) throws InterruptedException {
         var isLocal = node.isLocal(snapshot);
         try {
@@ -289,7 +289,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
             if (isLocal || e.exit() == Exit.INTERRUPTED) {
                 throw e;
             }
-            tell(
+            printErr(
                     "warning: {} was not checked now, so only its last results are shown: {}",
                     node.in(snapshot),
                     e.message());
