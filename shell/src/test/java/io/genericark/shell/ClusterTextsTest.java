@@ -49,7 +49,6 @@ class ClusterTextsTest {
             "ServiceAlerts {}, {} times",
             "SettingsWatch {}: {}",
             "StorageProblems {}",
-            "TrackingProblems {}",
             "StoreCommands the store  was removed from the voters, version {}"); // a store always has a place
 
     /** These calls explain a numbered problem, or refuse a command. */

@@ -71,7 +71,7 @@ public final class TrackingProblems {
     /** What the owner of a resource reports itself while the log cannot hold its observations. */
     public static Stream<Diagnostic> onOwner(Resource resource, NodeId owner, Tracking tracking) {
         return Stream.concat(escaped(resource.tag(), owner, tracking).stream(), notes(resource, tracking))
-                .map(problem -> new Diagnostic(problem.severity(), problem.what(), problem.why(), problem.next()));
+                .map(Problem::diagnostic);
     }
 
     private static Stream<Problem> notes(Resource resource, Tracking tracking) {
