@@ -33,7 +33,8 @@ final class RestoredService {
     static LocalResource of(NodeStep step, Resource resource, LocalResource local, ActionResult result) {
         var running = local.running();
         return running != null && step.keeps(Safeguard.RESTORE_IS_CONFIRMED)
-                ? local.with(new LocalState.Restored(running.deadlineNanos(), step.now, result.warning(), Message.EMPTY))
+                ? local.with(
+                        new LocalState.Restored(running.deadlineNanos(), step.now, result.warning(), Message.EMPTY))
                 : local.in(step.now, ActionOutcomes.nextCheck(step, resource), result.warning());
     }
 

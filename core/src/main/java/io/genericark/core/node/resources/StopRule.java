@@ -1,10 +1,10 @@
 package io.genericark.core.node.resources;
 
-import io.genericark.core.node.StopProgress.Remove;
 import io.genericark.core.Safeguard;
 import io.genericark.core.node.StopProgress;
 import io.genericark.core.node.StopProgress.Probe;
 import io.genericark.core.node.StopProgress.Release;
+import io.genericark.core.node.StopProgress.Remove;
 import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Tracking;
 import java.util.function.Predicate;

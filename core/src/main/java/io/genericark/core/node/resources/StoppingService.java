@@ -86,7 +86,8 @@ final class StoppingService {
         var stop = attempt(step, local);
         var hasEnded = result.outcome() == ActionResult.Outcome.OK || result.outcome() == ActionResult.Outcome.FAILED;
         if (stop.progress().remove() == Remove.SUCCEEDED && hasEnded) { // many kits fail to stop what has stopped
-            return conclude(step, resource, local, stop.withProgress(stop.progress().with(Remove.REPEATED)));
+            return conclude(
+                    step, resource, local, stop.withProgress(stop.progress().with(Remove.REPEATED)));
         } else if (result.outcome() != ActionResult.Outcome.OK) {
             return removeFailed(step, resource, local, result.reason());
         }
@@ -96,7 +97,11 @@ final class StoppingService {
         if (rule(step, resource, local, stop).onlyWarns(progress)) {
             until = Math.min(until, step.now + UNTRUSTED_CHECK_NANOS);
         }
-        return conclude(step, resource, local, stop.withProgress(progress).probing(step.now, until).withWarning(result.warning()));
+        return conclude(
+                step,
+                resource,
+                local,
+                stop.withProgress(progress).probing(step.now, until).withWarning(result.warning()));
     }
 
     static LocalResource removeFailed(NodeStep step, Resource resource, LocalResource local, String reason) {
@@ -178,10 +183,12 @@ final class StoppingService {
 
     private static String warning(NodeStep step, Resource resource, LocalResource local, Stopping stop) {
         var after = stop.progress().after();
-        if ((after != Probe.HEALTHY && after != Probe.LOST) || !rule(step, resource, local, stop).onlyWarns(stop.progress())) {
+        if ((after != Probe.HEALTHY && after != Probe.LOST)
+                || !rule(step, resource, local, stop).onlyWarns(stop.progress())) {
             return stop.warning();
         }
-        return (stop.warning().isEmpty() ? "" : stop.warning() + "; ") + resource.tag() + " may still run on " + step.self
+        return (stop.warning().isEmpty() ? "" : stop.warning() + "; ") + resource.tag() + " may still run on "
+                + step.self
                 + ": its remove reported success, but quickCheck does not confirm that. This check has never noticed a stop, so the service moves on";
     }
 

@@ -40,7 +40,9 @@ public final class StrayRule {
         var policy = resource.policy().checkAfterRemove();
         var theirs = state.trackingOf(tag);
         var tracking = own.isKnown() ? own.inheriting(theirs) : theirs;
-        if (!tracking.mayOutlastRelease() || !tracking.findsLocalCopy(policy) || theirs.whenStopped() == Tracking.Answer.HEALTHY) {
+        if (!tracking.mayOutlastRelease()
+                || !tracking.findsLocalCopy(policy)
+                || theirs.whenStopped() == Tracking.Answer.HEALTHY) {
             return Verdict.FORGET;
         }
         var node = state.nodes().get(self);
@@ -60,6 +62,8 @@ public final class StrayRule {
         } else if (last == null || last.node().equals(self)) {
             return Verdict.WAIT;
         }
-        return state.has(Feature.TRACKING) && theirs.whenStopped() == Tracking.Answer.FAILED ? Verdict.REMOVE : byDeclaration;
+        return state.has(Feature.TRACKING) && theirs.whenStopped() == Tracking.Answer.FAILED
+                ? Verdict.REMOVE
+                : byDeclaration;
     }
 }
