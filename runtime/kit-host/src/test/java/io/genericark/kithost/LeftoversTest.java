@@ -161,6 +161,7 @@ class LeftoversTest {
             sh -c './server; true' | kill $(cat pid)
             ./server               | true
             ./server               | kill -STOP $(cat pid)
+            su root -c ./server    | true
             """)
     void aServerThatTheRemoveHasNotReachedGetsSigtermInTimeToSave(String restore, String remove) {
         var removed = removeInACluster(restore, remove, SAVING.formatted(""), 20_000);

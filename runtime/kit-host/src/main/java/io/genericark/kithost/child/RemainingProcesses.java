@@ -30,6 +30,9 @@ public final class RemainingProcesses {
     private static final Duration BY_FORCE = Duration.ofSeconds(2);
     private static final long LONGEST_PAUSE_MILLIS = 200;
 
+    /** These pass SIGTERM on to their command, and su and runuser kill it two seconds later. Source: util-linux, su-common.c. */
+    private static final Set<String> LOGIN_PROGRAMS = Set.of("su", "runuser", "sudo");
+
     /**
      * What had to be done.
      *
@@ -99,7 +102,7 @@ public final class RemainingProcesses {
         for (long pid : Platform.isWindows() ? List.<Long>of() : running) {
             boolean isNewChild =
                     !before.contains(pid) && parent(pid, all).isPresent(); // it may be saving for its parent
-            if (!signalled.containsKey(pid) && !isNewChild && !isShuttingDown(pid, all)) {
+            if (!signalled.containsKey(pid) && !isNewChild && !isShuttingDown(pid, all) && !isLogin(pid, all)) {
                 overlooked.add(pid);
             }
         }
@@ -112,6 +115,13 @@ public final class RemainingProcesses {
                 || parent(pid, all)
                         .filter(parent -> isShuttingDown(parent, all))
                         .isPresent();
+    }
+
+    /** Whether it is a login program whose command still runs. It ends by itself when that command does. */
+    private static boolean isLogin(long pid, Set<Long> all) {
+        String name = ProcessTable.read(pid).map(ProcessTable.Entry::name).orElse("");
+        return LOGIN_PROGRAMS.contains(name)
+                && all.stream().anyMatch(other -> parent(other, all).equals(Optional.of(pid)));
     }
 
     private static Optional<Long> parent(long pid, Set<Long> all) {
