@@ -11,7 +11,7 @@ import io.genericark.core.state.NodeMode;
 /**
  * Decides what a node does about a resource that it had started, and that its guard may have left running. A remove on a former owner may
  * delete the route or the record of the new one, so it needs a trusted check that sees only this node. The new owner shows that by asking
- * the check before its start; where its answer is not known, the check must have been declared. Pure.
+ * the check before its start. A node without a lease cannot learn that answer, and relies on a declared check. Pure.
  */
 public final class StrayRule {
     private StrayRule() {}
@@ -49,9 +49,8 @@ public final class StrayRule {
         if (node == null || node.mode() == NodeMode.MAINTENANCE || resource.monitoring() != Monitoring.ON) {
             return Verdict.WAIT;
         }
-        var byDeclaration = tracking.isDecided(policy) ? Verdict.REMOVE : Verdict.REPORT;
         if (contact == Contact.NONE) {
-            return byDeclaration;
+            return tracking.isDecided(policy) ? Verdict.REMOVE : Verdict.REPORT;
         }
         var placement = state.placementOf(tag);
         var last = state.lastOwners().get(tag);
@@ -59,11 +58,12 @@ public final class StrayRule {
             return Verdict.WAIT;
         } else if (placement.owner() == null || !resource.wanted()) {
             return Verdict.REMOVE;
-        } else if (last == null || last.node().equals(self)) {
+        } else if (last == null || !last.node().equals(placement.owner())) {
             return Verdict.WAIT;
         }
-        return state.has(Feature.TRACKING) && theirs.whenStopped() == Tracking.Answer.FAILED
+        // an owner of version 0.5.0 does not ask at a takeover, and reports the answer from before its first start
+        return state.has(Feature.RELEASE_DECLARATIONS) && theirs.whenStopped() == Tracking.Answer.FAILED
                 ? Verdict.REMOVE
-                : byDeclaration;
+                : Verdict.REPORT;
     }
 }

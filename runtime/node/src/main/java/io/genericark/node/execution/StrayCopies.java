@@ -58,6 +58,9 @@ final class StrayCopies {
         private boolean mayRun;
         private int removes;
 
+        /** The new owner has given no answer that allows a remove. The end of an upgrade or of the lease does not change that. */
+        private boolean isOnlyReported;
+
         Search(long now) {
             sinceNanos = now;
             dueNanos = now;
@@ -102,6 +105,10 @@ final class StrayCopies {
         var search = searches.computeIfAbsent(copy.tag(), _ -> new Search(now));
         var isEarly = contact == Contact.NONE && now - search.sinceNanos < WAIT_FOR_LEASE.toNanos();
         var verdict = isEarly ? Verdict.WAIT : StrayRule.decide(state, self, contact, resource, copy.tracking());
+        search.isOnlyReported |= verdict == Verdict.REPORT && contact == Contact.LEASE;
+        if (search.isOnlyReported && verdict == Verdict.REMOVE) {
+            verdict = Verdict.REPORT;
+        }
         var answer = search.answer;
         if (verdict == Verdict.FORGET) {
             started.forget(copy.tag());

@@ -3,6 +3,7 @@ package io.genericark.node.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
@@ -11,9 +12,13 @@ import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.resources.StrayRule.Contact;
+import io.genericark.core.placement.LastOwner;
+import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.DesiredState;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.kitclient.protocol.FromHost;
@@ -37,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class StrayCopiesTest {
     private static final NodeId A = new NodeId("a");
+    private static final NodeId B = new NodeId("b");
     private static final Tag SHOP = new Tag("shop");
     private static final ActionOrder RESTORE =
             new ActionOrder(1, SHOP, "", "shop", Action.RESTORE, new TreeMap<>(Map.of("port", "80")), 1, 1, 1_000, 500);
@@ -101,6 +107,40 @@ class StrayCopiesTest {
 
         assertThat(problemsAfter(60, contact)).hasSize(isProblem ? 1 : 0);
         assertThat(calls.contains(Action.PROBE)).isEqualTo(isProblem);
+        assertThat(calls).filteredOn(Action.REMOVE::equals).hasSize(removes);
+    }
+
+    private void placeOnB(LastOwner last, Placement before) {
+        var wanted = Resource.of(SHOP, "shop", "shop", new TreeMap<>()).withGoal(DesiredState.IN_SERVICE);
+        var placement = before.placed(B, 1, 2, Message.EMPTY, 0);
+        state = state.withResources(new TreeMap<>(Map.of(SHOP, wanted)))
+                .withPlacements(new TreeMap<>(Map.of(SHOP, placement)))
+                .withLastOwners(new TreeMap<>(Map.of(SHOP, last)));
+    }
+
+    private static Tracking declared(Tracking.Answer whenStopped) {
+        return new Tracking(Tracking.Processes.NONE, false, Tracking.Check.DECLARED_ON, whenStopped);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            9, b, FAILED,     true,  3
+            9, b, HEALTHY,    false, 0
+            9, b, UNANSWERED, true,  0
+            9, b, NOT_ASKED,  true,  0
+            9, c, FAILED,     false, 0
+            8, b, FAILED,     true,  0
+            """)
+    void aNodeThatReturnsRemovesOnlyIfTheCheckHasFailedOnTheNewOwner(
+            int level, String lastOwner, Tracking.Answer answer, boolean isProblem, int removes) {
+        start();
+        started.released();
+        placeOnB(new LastOwner(new NodeId(lastOwner), LastOwner.Ending.NOT_YET, 0, declared(answer)), Placement.NONE);
+        state = state.withFormatLevel(level);
+        problemsAfter(20, Contact.LEASE);
+        state = state.withFormatLevel(9);
+
+        assertThat(problemsAfter(40, Contact.LEASE)).hasSize(isProblem ? 1 : 0);
         assertThat(calls).filteredOn(Action.REMOVE::equals).hasSize(removes);
     }
 
