@@ -56,19 +56,25 @@ final class KitFacts {
                 ended(state, tag, LastOwner.Ending.STOPPED));
     }
 
-    private static CheckFacts check(ClusterState state, Resource resource) {
+    static CheckFacts check(ClusterState state, Resource resource) {
         var policy = resource.policy().checkAfterRemove();
         var tracking = state.trackingOf(resource.tag());
         var placement = state.placementOf(resource.tag());
         var isLastOwnerLost = Optional.ofNullable(state.lastOwners().get(resource.tag()))
                 .filter(last -> last.ending() == LastOwner.Ending.FAILED
                         && !last.node().equals(placement.owner())
-                        && !placement.failedOn().containsKey(last.node()))
+                        && (!placement.failedOn().containsKey(last.node()) || isLost(state, last.node())))
                 .isPresent();
         return new CheckFacts(
                 CheckFacts.Policy.valueOf(policy.name()),
                 Observation.Answer.valueOf(tracking.whenStopped().name()),
                 isLastOwnerLost && tracking.mayOutlastRelease() && tracking.findsLocalCopy(policy));
+    }
+
+    /** A node on which the resource has failed removes it, unless that node is lost first. */
+    private static boolean isLost(ClusterState state, NodeId id) {
+        var node = state.nodes().get(id);
+        return node != null && node.presence() == MembershipState.LOST;
     }
 
     private static ActionTimeouts timeouts(Policy policy) {

@@ -20,6 +20,7 @@ import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.Observation;
@@ -142,6 +143,18 @@ class StrayCopiesTest {
 
         assertThat(problemsAfter(40, Contact.LEASE)).hasSize(isProblem ? 1 : 0);
         assertThat(calls).filteredOn(Action.REMOVE::equals).hasSize(removes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JOINED, false", "LOST, true"})
+    void theNewOwnerAsksIfTheLastOneWasLostDuringAFailover(MembershipState presence, boolean asks) {
+        var last = new LastOwner(A, LastOwner.Ending.FAILED, 1, declared(Tracking.Answer.FAILED));
+        placeOnB(last, Placement.NONE.failedOn(A, Message.EMPTY));
+        state = state.withNodes(new TreeMap<>(Map.of(A, state.node(A).withPresence(presence))));
+
+        var facts = KitFacts.check(state, Resource.of(SHOP, "shop", "shop", new TreeMap<>()));
+
+        assertThat(facts.mayRunOnLostOwner()).isEqualTo(asks);
     }
 
     @Test
