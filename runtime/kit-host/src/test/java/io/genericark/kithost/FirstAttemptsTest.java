@@ -93,6 +93,10 @@ class FirstAttemptsTest {
             install(new Attempt(kit, Verdict.WORKS, "", CARELESS.formatted("")));
         }
         install(new Attempt("sick.js", Verdict.WORKS, "", RETURNING.formatted("false")));
+        for (int code : List.of(7, 22, 28)) {
+            String check = "ctx.exec(['sh', '-c', 'exit " + code + "']).ok";
+            install(new Attempt("curl" + code + ".js", Verdict.WORKS, "", RETURNING.formatted(check)));
+        }
         install(new Attempt(
                 "blind.js",
                 Verdict.WORKS,
@@ -272,6 +276,13 @@ class FirstAttemptsTest {
     void aReturnedFailureOfARemoveStandsUnlessTheCheckFindsNoServiceAtAll() {
         assertThat(run("crashing", KitAction.REMOVE).outcome()).isEqualTo(Outcome.OK);
         assertThat(run("sick", KitAction.REMOVE).outcome()).isEqualTo(Outcome.BROKEN);
+    }
+
+    /** curl exits with 7 without a connection, with 22 after an HTTP error, and with 28 after a timeout. */
+    @ParameterizedTest
+    @CsvSource({"curl7, OK", "curl22, BROKEN", "curl28, BROKEN"})
+    void curlTellsACrashedServiceFromASickOne(String kit, Outcome removed) {
+        assertThat(run(kit, KitAction.REMOVE).outcome()).isEqualTo(removed);
     }
 
     @Test

@@ -417,7 +417,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
             return Health.unknown(
                     describe(action, result) + ", but the service's processes run. " + adviceOnExitCode3());
         }
-        if (result.exitCode() == NOT_RUNNING) {
+        if (NOT_RUNNING.contains(result.exitCode())) {
             foundNoService(ctx);
         }
         return result.succeeded() ? healthy(result) : Health.failed(describe(action, result));

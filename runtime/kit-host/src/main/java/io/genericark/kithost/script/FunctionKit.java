@@ -196,7 +196,7 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
             JsonNode value = call(action, ctx, processes, host);
             if (host.history()
                     .lastProgram()
-                    .filter(last -> last.path("exitCode").asInt() == NOT_RUNNING)
+                    .filter(last -> NOT_RUNNING.contains(last.path("exitCode").asInt()))
                     .isPresent()) {
                 foundNoService(ctx);
             }

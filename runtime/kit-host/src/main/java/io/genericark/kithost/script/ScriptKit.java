@@ -44,8 +44,8 @@ abstract class ScriptKit
                 MovePreparation,
                 LocalCheck {
 
-    /** The exit code by which init scripts and {@code systemctl} report a stopped service. */
-    static final int NOT_RUNNING = 3;
+    /** The exit codes for a stopped service: 3 of init scripts and {@code systemctl}, and 7 of OCF agents and of curl without a connection. */
+    static final Set<Integer> NOT_RUNNING = Set.of(3, 7);
 
     private final KitDescriptor descriptor;
     private final Set<Ability> abilities;
