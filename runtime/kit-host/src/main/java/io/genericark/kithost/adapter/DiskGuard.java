@@ -2,6 +2,7 @@ package io.genericark.kithost.adapter;
 
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
+import io.genericark.api.Ownership;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.kithost.child.ChildResult;
@@ -27,10 +28,14 @@ record DiskGuard(Path program, String directory, String device, String options) 
         void run() throws KitException;
     }
 
-    /** Runs a start, unless this node has an outdated mount. The start registers the release step, which would unmount that. */
+    /**
+     * Runs a start, unless this node has an outdated mount. The start registers the release step, which would unmount that. A move goes on
+     * to another node. An operator's start does not, because the operator may be working on that mount: its remove fails, too.
+     */
     static void start(Optional<DiskGuard> guard, AdapterRun run, Step start) throws KitException {
         if (guard.isPresent()) {
-            guard.get().require("admit", run, KitException.Kind.NOT_STARTED);
+            boolean isMove = run.ctx().ownership().cause() != Ownership.Cause.START;
+            guard.get().require("admit", run, isMove ? KitException.Kind.NOT_STARTED : KitException.Kind.BROKEN);
         }
         start.run();
         if (guard.isPresent()) {

@@ -237,6 +237,25 @@ class FilesystemAdaptersTest {
                 .satisfies(found -> assertThat(found.what()).contains("may be outdated"));
     }
 
+    /** After NOT_STARTED, the next node would mount the disk as well. This mount has outlasted its release. */
+    @ParameterizedTest
+    @EnumSource
+    void anOutdatedMountBlocksAStart(Mounter by) throws Exception {
+        var mount = started(by, disk, "ext4", "rw");
+        namespace.run("sed -i '6,$d' /run/ark-filesystem/data"); // its epoch is over
+        var self = Optional.of(mount.resource().node());
+        var ownership = new Ownership(self, Optional.of("other-node"), Optional.empty(), Ownership.Cause.START);
+        var resource = mount.resource().owned(ownership);
+
+        assertThatThrownBy(() -> mount.kit().restore(resource))
+                .isInstanceOfSatisfying(
+                        KitException.class, e -> assertThat(e.kind()).isEqualTo(KitException.Kind.BROKEN))
+                .hasMessageContaining("may be outdated");
+        assertThatThrownBy(() -> mount.kit().remove(resource)).hasMessageContaining("may be outdated");
+
+        assertThat(isMounted(directory)).isTrue();
+    }
+
     @ParameterizedTest
     @EnumSource
     void theFirstOwnerAdoptsAMountAndAnyOwnerItsOwn(Mounter by) throws Exception {
