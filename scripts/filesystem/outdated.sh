@@ -6,7 +6,8 @@
 # jbd2_journal_abort writes the journal's superblock, whose old sequence number would spoil the next replay. "blockdev --setro" stops no
 # mounted file system. So ext4 has to lose its device, or its kernel.
 
-readonly RESET='reset this machine, because a shutdown would write old data over newer: echo b >/proc/sysrq-trigger'
+# It names the node, because the operator may read it on the owner.
+readonly RESET="reset ${ARK_NODE:-this machine} once its other services have moved, because a shutdown would write old data over newer; there: echo b >/proc/sysrq-trigger"
 
 # is_mounted_since MILLISECONDS TYPE: whether the disk is known to have been mounted after that time. The kernel keeps no such time, but it
 # starts a thread for the journal. Of several threads with the name, the oldest counts.

@@ -25,7 +25,7 @@ class FilesystemOutdatedMountTest extends FilesystemFixture {
         long written = disk.sectorsWritten();
         KitFiles moved = asOwner(data, "node-a", cause, 2);
 
-        fails(moved, "restore", disk + " is mounted on " + directory, "node-a", RESET);
+        fails(moved, "restore", disk + " is mounted on " + directory, "node-a", "reset node-b once", RESET);
         fails(moved, "quickCheck", "node-a");
         assertThat(moved.run("remove").exitCode()).isZero();
         succeeds(moved, "letgo");
