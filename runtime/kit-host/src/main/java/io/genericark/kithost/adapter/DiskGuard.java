@@ -20,6 +20,9 @@ import java.util.stream.Collectors;
  * @param device empty if only the mount can tell
  */
 record DiskGuard(Path program, String directory, String device, String options) {
+    /** The script is in the state directory, whose file system may be mounted {@code noexec}. */
+    private static final String SHELL = "/bin/bash";
+
     private static final int OUTDATED = 3;
     private static final String WARNING = "warning: ";
 
@@ -104,7 +107,7 @@ record DiskGuard(Path program, String directory, String device, String options) 
     private List<String> command(String step, KitContext ctx) {
         List<String> all = List.of(options.split(",", -1));
         boolean isBind = all.contains("bind") || all.contains("rbind");
-        return List.of(
-                program.toString(), step, ctx.tag(), directory, isBind ? "" : device, all.contains("ro") ? "ro" : "");
+        String mode = all.contains("ro") ? "ro" : "";
+        return List.of(SHELL, program.toString(), step, ctx.tag(), directory, isBind ? "" : device, mode);
     }
 }

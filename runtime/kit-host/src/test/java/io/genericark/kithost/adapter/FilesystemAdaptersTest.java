@@ -15,6 +15,7 @@ import io.genericark.testing.MountNamespace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,9 @@ class FilesystemAdaptersTest {
         Machine.executable(root.resolve("real-systemctl"), SYSTEMCTL);
         inNamespace("systemctl", root.resolve("real-systemctl"));
         inNamespace("scripts/filesystem/delegated", KIT.toAbsolutePath().resolve("delegated"));
+        // Its copy cannot be executed, as in a state directory that is mounted noexec.
+        var guard = root.resolve("scripts/filesystem/delegated");
+        Files.setPosixFilePermissions(guard, PosixFilePermissions.fromString("rw-------"));
         directory = Files.createDirectory(root.resolve("data"));
         namespace.run("truncate -s 128M \"$1\"; mkfs.ext4 -q \"$1\"", root.resolve("image"));
         disk = LoopDevice.on(root.resolve("image"));
