@@ -80,14 +80,14 @@ find_stateful_part() {
 }
 
 # Whether this node has something outdated of the resource. Sets outdated to WHAT: WHY, and next. Returns TIMED_OUT if that is not known.
-# Needs the parameters.
+# Needs the parameters. $1 is the seconds that the disk has to answer; 0 is no limit.
 find_outdated() {
   local claim identity epoch part status
   recall
   claim='' identity='' rival='' outdated_mount=''
   ! has_option ro && find_rival || return 1
   find_disk || return
-  is_used_elsewhere 5
+  is_used_elsewhere "$1"
   status=$?
   if [ -n "$outdated_mount" ]; then
     outdated="the mount of $device may be outdated: $holders, but $rival is the latest owner of $tag"

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -162,6 +163,15 @@ class FilesystemOutdatedMountTest extends FilesystemFixture {
         }
 
         assertThat(disk.isMounted()).isFalse();
+    }
+
+    /** A resource holds this lock while it mounts its subvolume, which is slow on a large btrfs. */
+    @Test
+    @Tag("long")
+    void aFailoverWaitsForTheSlowMountOfANeighbour() throws Exception {
+        machine.start("exec 9>\"/run/ark-filesystem/.${1##*/}.open\"; flock 9; echo ready; exec sleep 8", disk);
+
+        succeeds(asOwner(data, "node-a", "failover", 2), "restore");
     }
 
     @Test
