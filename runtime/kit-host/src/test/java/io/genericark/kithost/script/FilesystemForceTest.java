@@ -145,4 +145,21 @@ class FilesystemForceTest extends FilesystemFixture {
                 .isEqualTo(new Ending(0, "thawed " + directory));
         succeeds(data, "quickCheck");
     }
+
+    /** The backup thaws it as soon as something waits. A thaw by the kit would be printed. */
+    @Test
+    @Tag("long")
+    void aMoveWaitsForAShortFreezeThatChecksDoNotNotice() throws Exception {
+        KitFiles reading = data.with("check", "read");
+        succeeds(reading, "restore");
+        Process backup = machine.start("""
+                fsfreeze -f "$1"; echo ready
+                until grep -qsxE 'percpu_rwsem_wait|__sb_start_write' /proc/[0-9]*/wchan; do sleep 0.1; done
+                fsfreeze -u "$1"
+                """, directory);
+
+        succeeds(reading.told(Map.of("ARK_MOVE_SIDE", "owner")), "prepareMove");
+
+        assertThat(backup.waitFor()).isZero();
+    }
 }
