@@ -9,7 +9,7 @@ from touched import Table, git, is_match, parts_by_test_class, touched
 ROOT = Path(__file__).resolve().parent.parent
 TABLE = Table.parse("""
 disks  tests  Disk*IT node/*
-disks  code   scripts/disk core/src/main/java/ docs/disk.md
+disks  code   scripts/disk core/src/main/java/ docs/guides/filesystem.md
 """)
 RULE = "core/src/main/java/Rule.java"
 
@@ -40,7 +40,7 @@ class TouchedTest(unittest.TestCase):
             ("scripts/disk/remove", "#!/bin/sh\nsync\n", "#!/bin/bash\nsync\n"),
             ("scripts/disk.py", "def f():\n    return 'a'\n", "def f():\n    return 'b'\n"),
             ("scripts/disk.js", "/* a */ f(1);\n/* b */\n", "/* a */ f(2);\n/* b */\n"),
-            ("docs/disk.md", "```\nark status\n```\n", "```\nark doctor\n```\n"),
+            ("docs/guides/filesystem.md", "```\nark status\n```\n", "```\nark doctor\n```\n"),
         ):
             with self.subTest(new):
                 self.assertEqual(self.parts(path, old, new), {"disks"})
@@ -51,7 +51,7 @@ class TouchedTest(unittest.TestCase):
             ("scripts/disk/remove", "#!/bin/sh\n# Old.\nsync\n", "#!/bin/sh\n# New.\nsync\n"),
             ("scripts/disk.py", '"""Old."""\nx = 1  # old\n', '"""New."""\nx = 1\n'),
             ("scripts/disk.js", "// Old.\nf(1);\n", "/**\n * New.\n */\nf(1);\n"),
-            ("docs/disk.md", "Type `ark status`.", "Run `ark status` now."),
+            ("docs/guides/filesystem.md", "Type `ark status`.", "Run `ark status` now."),
             ("scripts/disk/README.md", "`a`", "`b`"),
         ):
             with self.subTest(new):
