@@ -82,15 +82,10 @@ public final class MoveGate implements Ports.Log {
 
     @Override
     public void propose(Command command) {
-        admitted(command).ifPresent(log::propose);
+        Proposals.filter(command, this::admitted).ifPresent(log::propose);
     }
 
     private Optional<Command> admitted(Command command) {
-        if (command instanceof Command.Batch(var commands)) {
-            var rest =
-                    commands.stream().flatMap(each -> admitted(each).stream()).toList();
-            return rest.isEmpty() ? Optional.empty() : Optional.of(new Command.Batch(rest));
-        }
         if (command instanceof Command.MovePrepared c && c.refusal().isEmpty()) {
             return gated(state.get(), c.tag(), c.since()) == null
                     ? Optional.of(c)

@@ -47,15 +47,10 @@ final class MoveProbes implements Ports.Log {
 
     @Override
     public void propose(Command command) {
-        admitted(command).ifPresent(log::propose);
+        Proposals.filter(command, this::admitted).ifPresent(log::propose);
     }
 
     private Optional<Command> admitted(Command command) {
-        if (command instanceof Command.Batch(var commands)) {
-            var rest =
-                    commands.stream().flatMap(each -> admitted(each).stream()).toList();
-            return rest.isEmpty() ? Optional.empty() : Optional.of(new Command.Batch(rest));
-        }
         return command instanceof Command.MovePrepared c && c.refusal().isEmpty() ? probed(c) : Optional.of(command);
     }
 
