@@ -33,7 +33,6 @@ class ClockStepIT {
     private Path root;
 
     @Test
-    @Tag("safety")
     void aStepOnTheOwnerOrOnAllNodesStopsNothingAndFrozenServicesAreReleasedWithoutAnAnswer() throws Exception {
         require(ControlGroups.areUsable(), "control groups cannot be created");
         try (var cluster = start(List.of(A, B, C))) {

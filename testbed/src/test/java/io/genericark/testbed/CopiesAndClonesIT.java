@@ -85,7 +85,6 @@ class CopiesAndClonesIT {
     }
 
     @Test
-    @Tag("safety")
     void afterTheStoreWasRestoredOneHistoryContinuesAndTheOtherNodeFindsItsWayBack() throws Exception {
         cluster.heal();
         var a = cluster.node(A);

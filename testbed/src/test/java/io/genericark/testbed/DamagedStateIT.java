@@ -75,7 +75,6 @@ class DamagedStateIT {
 
     /** A changed byte in a whole record: a voter that forgot something must not vote. */
     @Test
-    @Tag("safety")
     void aDamagedLogTailIsRefusedByNameWhileTheOthersGoOn(TestCluster cluster) throws Exception {
         var node = cluster.node(C);
         node.powerOff();

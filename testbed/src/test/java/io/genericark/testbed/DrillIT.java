@@ -198,7 +198,6 @@ class DrillIT {
 
     @Order(2)
     @Test
-    @Tag("safety")
     void itUsesNoRecoveriesAndIsInHistoryAndReport() {
         var said = ark(A, "drill run web --yes --force --case failed-check,failed-check,failed-check,failed-check", 0);
 

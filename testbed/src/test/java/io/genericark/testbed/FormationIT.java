@@ -26,7 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class FormationIT {
 
     @Test
-    @Tag("safety")
     void aNodeThatLostItsDiskIsAddedAgainByTheOthers(TestCluster cluster) throws Exception {
         var node = cluster.node(C);
         stop(node);

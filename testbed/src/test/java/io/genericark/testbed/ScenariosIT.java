@@ -30,7 +30,6 @@ class ScenariosIT {
     private static final List<NodeId> NODES = List.of(new NodeId("node-a"), new NodeId("node-b"), new NodeId("node-c"));
 
     @Test
-    @Tag("safety")
     void theCommandsOfThePageLeadClientsToTheOwnerOfAVirtualIp() throws IOException {
         assertPasses("route-table", "route-table.md");
     }

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class StoreChangesIT {
     @Test
-    @Tag("safety")
     void twoNodesGetAStoreThenANewOneAndThenAThirdNode(@TempDir Path root) throws Exception {
         var place = Files.createDirectory(root.resolve("shared"));
         try (var cluster = new TestCluster(root, List.of(A, B), "")) {

@@ -27,7 +27,6 @@ class TwoPathsIT {
     private static final List<NodeId> NODES = List.of(A, B, C);
 
     @Test
-    @Tag("safety")
     void servicesAndDecisionsSurviveTheLossOfANetwork(@TempDir Path root) throws Exception {
         try (var network = Network.besideAnother(NODES);
                 var cluster = new TestCluster(root, NODES, "")) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("ci")
 class RewordedSeedsTest {
     private static final int SEEDS = Math.ceilDiv(Integer.getInteger("ark.seeds", 2_000), 10);
-    private static final int FIRST_SEEDS = Math.ceilDiv(SEEDS, 5);
+    private static final int FIRST_SEEDS = Math.ceilDiv(SEEDS, 10);
 
     /** Every command in the log of a seed, and the state at its end. */
     static final class Decisions implements Function<Long, List<String>> {

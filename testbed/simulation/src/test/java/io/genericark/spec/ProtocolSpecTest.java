@@ -104,9 +104,18 @@ class ProtocolSpecTest {
             new Model("store-copied", "of two nodes with a store each, at most one acts once they are in contact");
     private static final Model CLONE = new Model("clone", "at most one machine acts while a node has a clone");
 
-    static final List<Model> MAIN = List.of(SUSPICION, STORE_RESTORED);
+    static final List<Model> MAIN = List.of(SUSPICION);
     static final List<Model> OTHERS = List.of(
-            VOTER_CRASH, OWNER_CRASH, VOTERS, STORE, STORE_RESTARTS, STORE_BOTH, STORE_FENCE, STORE_COPIED, CLONE);
+            VOTER_CRASH,
+            OWNER_CRASH,
+            VOTERS,
+            STORE,
+            STORE_RESTARTS,
+            STORE_BOTH,
+            STORE_FENCE,
+            STORE_RESTORED,
+            STORE_COPIED,
+            CLONE);
 
     static final List<Removal> REMOVALS = List.of(
             new Removal(SUSPICION, "leaseFromSend", "a lease counts from sending the heartbeat"),

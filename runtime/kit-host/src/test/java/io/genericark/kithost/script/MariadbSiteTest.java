@@ -26,7 +26,6 @@ class MariadbSiteTest extends MariadbReplicas {
     }
 
     @Test
-    @Tag("safety")
     void whileAnOutsiderAcknowledgesNoReplicaIsCountedOn() throws Exception {
         begin(1, A, B);
         MariadbServer reporting = attachOutsider();

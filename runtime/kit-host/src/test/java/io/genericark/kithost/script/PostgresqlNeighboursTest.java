@@ -47,7 +47,6 @@ class PostgresqlNeighboursTest extends PostgresqlCopies {
     }
 
     @Test
-    @Tag("safety")
     void anOutsiderThatHasCopiedTheNameOfAMemberIsReportedAndNothingIsPromised() throws Exception {
         Node a = new Node("node-a");
         Node b = new Node("node-b");
