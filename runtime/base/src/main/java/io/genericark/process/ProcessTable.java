@@ -9,10 +9,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The running processes, without zombies and kernel threads. Stateless and thread-safe; listing all of them blocks for
@@ -84,6 +88,25 @@ public final class ProcessTable {
             }
         }
         return files;
+    }
+
+    /** Those of these processes that read, as their standard input, a pipe to which another of them prints; none where that is not known. */
+    public static Set<Long> pipeReaders(List<Long> pids) {
+        Map<String, Set<Long>> writers = new HashMap<>();
+        for (long pid : pids) {
+            Stream.of(stream(pid, "1"), stream(pid, "2"))
+                    .filter(name -> name.startsWith("pipe:"))
+                    .forEach(pipe ->
+                            writers.computeIfAbsent(pipe, _ -> new HashSet<>()).add(pid));
+        }
+        return pids.stream()
+                .filter(pid -> writers.getOrDefault(stream(pid, "0"), Set.of()).stream()
+                        .anyMatch(writer -> !writer.equals(pid)))
+                .collect(Collectors.toSet());
+    }
+
+    private static String stream(long pid, String descriptor) {
+        return Platform.isWindows() ? "" : target(PROC.resolve(Long.toString(pid), "fd", descriptor));
     }
 
     /** Whether a process holds a TCP socket that listens; false if it has ended, and where that is not known. */

@@ -106,6 +106,9 @@ public final class RemainingProcesses {
                 overlooked.add(pid);
             }
         }
+        // The logger in "server | logger" ends with its input. If it ended first, SIGPIPE would kill the server while
+        // it saves.
+        overlooked.removeAll(ProcessTable.pipeReaders(running));
         return overlooked;
     }
 
