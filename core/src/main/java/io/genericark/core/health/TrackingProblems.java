@@ -35,7 +35,7 @@ public final class TrackingProblems {
     }
 
     private static Optional<Problem> escaped(Tag tag, NodeId owner, Tracking tracking) {
-        if (!tracking.hasEscaped()) {
+        if (!tracking.hasEscaped() || tracking.hasNothingToRelease()) {
             return Optional.empty();
         }
         return Optional.of(
