@@ -11,6 +11,7 @@ This file has the parameters and the actions. To adapt the kit, copy it together
   ark_postgresql/access.py          the role and the line in pg_hba.conf for the standbys
   ark_postgresql/senders.py         members and outsiders among the receivers of WAL
   ark_postgresql/standby.py         following the primary
+  ark_postgresql/archive.py         the WAL that a former primary has not archived
   ark_postgresql/primary.py         promotion, checks and shutdown
   ark_postgresql/move.py          trials of a promotion, and what precedes a planned move
   ark_postgresql/history.py         timelines and their terms

@@ -5,7 +5,7 @@ from __future__ import annotations
 from ark_database.common import LONG_SECONDS
 from ark_postgresql.access import Access
 from ark_postgresql.server import quoted
-from ark_postgresql.slots import LOCAL_SLOTS, slot
+from ark_postgresql.slots import COPIED_SLOTS, FAILOVER_SLOTS, LOCAL_SLOTS, slot
 from ark_postgresql.streaming import Status
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 # PostgreSQL does not show a backup whose files another program copies. Such a program keeps a session open meanwhile.
 BACKUP = """(pid in (select pid from pg_stat_progress_basebackup) or application_name = 'pgBackRest [backup]'
-  or query ~* 'pg_backup_start *[(]')"""
+  or query ~* 'pg_backup_start *[(]' or state = 'active' and query ~* 'pg_backup_stop *[(]')"""
 
 # The oldest base backup or long write. Names a statement by its first word only, because the rest may be confidential.
 LONG_WORK = f"""select pid, extract(epoch from now() - case when {BACKUP} then backend_start else query_start end)::int,
@@ -29,6 +29,8 @@ SPARE_SLOTS = "select current_setting('max_replication_slots')::int - count(*) f
 # Writes a file in the directory $1, and requires that the others are writable.
 TRY_WRITING = r'''file=$(mktemp "$1/trial.XXXXXX"); trap 'rm -f "$file"' EXIT; echo trial | cat > "$file"
 for directory; do [ -w "$directory" ] || { echo "$directory is not writable" >&2; exit 1; }; done'''
+
+COPY_SLOTS = 'wait until their subscribers have consumed more changes, or drop the slots on the primary'
 
 
 class Move(Access):
@@ -48,7 +50,18 @@ class Move(Access):
         if not status.in_recovery and (slots := ''.join(self.query(LOCAL_SLOTS)[0])):
             findings.append({'severity': 'warning', 'what': f'a move of the primary loses these replication slots: {slots}',
                              'next': 'create them again after each move; from PostgreSQL 17 on, mark logical slots for failover'})
+        if status.in_recovery and (slots := self.uncopied_slots()):
+            findings.append({'severity': 'warning', 'what': f'a failover to this node loses these replication slots: {slots}',
+                             'why': 'PostgreSQL has not copied them yet', 'next': COPY_SLOTS})
         return findings
+
+    def uncopied_slots(self) -> str:
+        """The primary's slots that are marked for failover, and that a promotion here would lose."""
+        if self.ctx.owner not in self.others or int(self.version() or 0) < 17:
+            return ''
+        wanted = ''.join(self.query_as_standby(FAILOVER_SLOTS, self.ctx.owner)[0]).split()
+        copied = ''.join(self.query(COPIED_SLOTS)[0]).split() if wanted else []
+        return ', '.join(sorted({*wanted} - {*copied}))
 
     def obstacles(self, status: Status) -> list[str]:
         """Tries the steps of a promotion without changing anything: on the primary, those that the standbys cannot try."""
@@ -89,6 +102,9 @@ class Move(Access):
         self.await_replay(lambda: self.query(f"select pg_last_wal_replay_lsn() >= '{row[0]}'")[0] == ['t'],
                           'look there for a paused replay, a long query or recovery_min_apply_delay;'
                           f' see {self.own}/server.log')
+        if slots := self.uncopied_slots():
+            raise self.ctx.KitError('TRANSIENT', f'the move would lose these replication slots, which PostgreSQL has not copied yet: {slots}.'
+                                                 f' Next: {COPY_SLOTS}')
 
     def refuse_long_work(self) -> None:
         row = self.query(LONG_WORK)[0]

@@ -6,6 +6,7 @@ import json
 
 from ark_database.common import WRITE, health, healthy
 from ark_postgresql.access import Access
+from ark_postgresql.archive import Backlog
 from ark_postgresql.history import HISTORY, TERM, History, Terms, terms_text
 from ark_postgresql.replicated import RESET, Disk
 from ark_postgresql.senders import BY_SLOT, NAMING_IN_FORCE, SENDERS, Senders, outsider_warning
@@ -180,7 +181,7 @@ class Primary(Access):
             return health('failed', 'the server here is a replica')
         if self.acknowledgers() and not mine.synchronous and not mine.stale and not mine.overridden:
             return healthy('commits do not wait for a replica, because synchronous_commit is off or local. Next: set it to on')
-        return healthy(mine.warning(self))
+        return healthy(Backlog(self).warning() or mine.warning(self))
 
     def standby_check(self) -> list[Finding]:
         is_standby = self.ctx.exists(self.signal) or self.ctx.exists(self.rewinding)
@@ -205,6 +206,7 @@ class Primary(Access):
             if problem := self.set_up_role('commit'):
                 self.ctx.warn(problem)
         self.drop_slots(seen['slots'])
+        Backlog(self).drain()
         if senders.outside_acknowledgers:
             self.ctx.warn(outsider_warning(senders.outside_acknowledgers[0]))
         told = self.cluster.acknowledgers

@@ -10,7 +10,7 @@ from ark_database.common import WRITE, last_line
 from ark_postgresql.history import History, Terms
 from ark_postgresql.repair import Repairable
 from ark_postgresql.senders import BY_SLOT, NAMING, ROLE
-from ark_postgresql.server import HUNG_SECONDS, control_values
+from ark_postgresql.server import HUNG_SECONDS, control_values, last_ran_as_primary
 from ark_postgresql.slots import slot
 from ark_postgresql.streaming import Status
 from ark_postgresql.wal import lsn, lsn_text, record_end, segment, segments
@@ -216,7 +216,7 @@ class Replicated(Repairable):
         if end == start and not standby:
             raise self.ctx.KitError('BROKEN', f'the WAL in {self.data} lacks its last checkpoint, at {lsn_text(start)}')
         identity = control['Database system identifier']
-        was_primary = control['Database cluster state'] not in ('in archive recovery', 'shut down in recovery')
+        was_primary = last_ran_as_primary(control)
         knows_term = Terms(terms).complete(identity, history, was_primary)
         strays = [each for each in later if each > timeline]
         return Disk(identity, history, end, lsn(control['Minimum recovery ending location']), strays, knows_term, was_primary)

@@ -404,6 +404,10 @@ def control_values(text: str) -> dict[str, str]:
     return {name: value.strip() for name, _, value in (line.partition(':') for line in text.splitlines())}
 
 
+def last_ran_as_primary(control: dict[str, str]) -> bool:
+    return control.get('Database cluster state') not in ('in archive recovery', 'shut down in recovery')
+
+
 def remains_of_shutdown(state: str, children: list[list[str]] | None) -> list[str] | None:
     """The words in the titles of the processes; None until the last checkpoint is written and the WAL senders have ended."""
     words = [word for child in children or [] for word in child]

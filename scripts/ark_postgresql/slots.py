@@ -14,6 +14,11 @@ LOCAL_SLOTS = """select string_agg(slot_name, ', ' order by slot_name) from pg_r
   where not starts_with(slot_name, 'ark_') and not temporary
   and not (to_jsonb(slot) @> '{"failover": true}' and coalesce(current_setting('sync_replication_slots', true), '') = 'on')"""
 
+# From version 17 on: the slots of a primary that its standbys copy, and the copies that a promotion keeps.
+FAILOVER_SLOTS = """select string_agg(slot_name, ' ') from pg_replication_slots
+  where failover and not temporary and invalidation_reason is null and current_setting('sync_replication_slots') = 'on'"""
+COPIED_SLOTS = "select string_agg(slot_name, ' ') from pg_replication_slots where synced and not temporary and invalidation_reason is null"
+
 
 def is_own(name: str) -> bool:
     return name.startswith('ark_')

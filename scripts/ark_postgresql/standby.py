@@ -6,6 +6,7 @@ import json
 
 from ark_database.common import last_line
 from ark_postgresql.access import Access
+from ark_postgresql.archive import Backlog
 from ark_postgresql.history import HISTORY, History, terms_text
 from ark_postgresql.replicated import Disk
 from ark_postgresql.restart import shortfall
@@ -64,6 +65,8 @@ class Standby(Access):
         self.source = None
         if status:
             status = self.stop_receiving(status)
+        if self.initialised() and not self.ctx.exists(self.rewinding):
+            Backlog(self).collect(theirs, status)
         if self.cluster.rebuild or not self.initialised() or self.ctx.exists(self.rewinding):
             self.halt()
             self.copy(primary, replace=self.cluster.rebuild or self.ctx.exists(self.rewinding))
@@ -83,10 +86,13 @@ class Standby(Access):
             self.reconfigure(**status.fixed)
         self.drop_unused_slots(status)
         self.admit(status.rules_file)
-        self.warn_of_settings(status)
+        self.report(status)
 
-    def warn_of_settings(self, status: Status) -> None:
-        if warning := status.warning(self):
+    def report(self, status: Status) -> None:
+        """Ends each follow that has succeeded."""
+        backlog = Backlog(self)
+        backlog.drain()
+        for warning in filter(None, [backlog.warning(), status.warning(self)]):
             self.ctx.warn(warning)
 
     def join(self, primary: str, theirs: History, status: Status | None) -> None:
@@ -111,6 +117,7 @@ class Standby(Access):
         if fork:
             self.await_checkpoint(primary, theirs.timeline)
             self.rewind(primary, fork)
+            Backlog(self).disown_copied_files()
         self.write(self.terms_file, terms_text(disk.identity, theirs, self.cluster.term))
         if fork:
             self.start_rewound(primary)
@@ -138,7 +145,7 @@ class Standby(Access):
             if status.ties:
                 self.reset_conninfo()
             elif status.source:
-                self.warn_of_settings(status)
+                self.report(status)
                 return True
             hindrance = HINDRANCES.get(status.replay_waits_for or '')
             attempts = min(attempts + 1, 15) if status.replaying and not hindrance else attempts + 1

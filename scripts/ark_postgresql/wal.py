@@ -16,6 +16,10 @@ def segment(timeline: int, position: int, size: int) -> str:
     return f'{timeline:08X}{position >> 32:08X}{(position & 0xFFFFFFFF) // size:08X}'
 
 
+def segment_end(name: str, size: int) -> int:
+    return (int(name[8:16], 16) << 32) + (int(name[16:24], 16) + 1) * size
+
+
 def segments(files: set[str], timeline: int, start: int, size: int) -> list[str]:
     """The WAL files from this position on, up to the first gap."""
     names: list[str] = []

@@ -119,6 +119,16 @@ class PostgresqlAdministrationTest extends PostgresqlCopies {
                 .contains("n[integer]:7");
         a.follow();
         awaitCopyOfSlot(b, a);
+        ReplicaSet.prepareMove(kit, a.context(), Side.TARGET);
+
+        a.set("sync_replication_slots = off");
+        eventually()
+                .until(() -> a.ask("select count(*) from pg_stat_activity where backend_type = 'slotsync worker'")
+                        .equals("0"));
+        b.ask("select pg_create_logical_replication_slot('late', 'test_decoding', failover => true)");
+        assertThat(((Preflight) kit).preflight(a.context()).toString()).contains("loses these replication slots: late");
+        assertThatThrownBy(() -> ReplicaSet.prepareMove(kit, a.context(), Side.TARGET))
+                .hasMessageContaining("has not copied yet: late.");
     }
 
     /** PostgreSQL completes the copy when the subscriber has advanced. */

@@ -1,0 +1,177 @@
+package io.genericark.kithost.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.genericark.api.ContractContext;
+import io.genericark.api.Health;
+import io.genericark.api.MovePreparation.Side;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The WAL archive has no hole after the primary has moved while its archiver was behind. */
+@Tag("long")
+class PostgresqlArchiveTest extends PostgresqlCopies {
+    private static final String GAP = "the WAL archive lacks files from the time when node-a was the primary";
+
+    private Node a;
+    private Node b;
+
+    /** The archive hangs for a node while its home has the file {@code slow}, and fails while it has {@code broken}. */
+    @BeforeEach
+    void beginWithABackup() throws Exception {
+        settings = ARCHIVE.replace(
+                "archive_command = '",
+                "archive_command = 'while test -e ../slow; do sleep 0.1; done; test ! -e ../broken && ");
+        moreParameters.put("keep-wal", "0");
+        a = new Node("node-a");
+        b = new Node("node-b");
+        begin(a, b);
+        run(program("pg_basebackup"), "-d", a.place(), "-D", b.home + "/backup", "-c", "fast", "-N");
+        awaitArchiver(a);
+    }
+
+    @Test
+    @Tag("safety")
+    void aRestoreGetsPastASwitchover() throws Exception {
+        Path slow = Files.createFile(a.home.resolve("slow"));
+        writeSegments(a, 3);
+        kit.remove(a.context());
+        promote(b);
+
+        assertThat(a.follow().warnings()).singleElement().asString().contains(GAP, "being archived");
+        writeSegments(b, 2);
+        b.ask("checkpoint");
+        assertReplicates(b, a);
+        a.ask("checkpoint"); // removes its old WAL
+        Files.delete(slow);
+
+        eventually().until(() -> a.follow().warnings().isEmpty());
+        assertRestores(b);
+    }
+
+    @Test
+    void aRestoreGetsPastAFailoverAndARewind() throws Exception {
+        Path broken = Files.createFile(a.home.resolve("broken"));
+        String last = writeSegments(a, 3);
+        assertReplicates(a, b);
+        b.position();
+        String discarded = writeSegments(a, 2);
+        a.die();
+        Files.delete(a.data.resolve("pg_wal/archive_status/" + last + ".ready")); // as after a power cut
+        Path behind = Files.createFile(b.home.resolve("slow"));
+        promote(b);
+        writeSegments(b, 1);
+
+        a.follow();
+
+        eventually().until(() -> a.follow().warnings().toString().contains("could not be archived"));
+        assertThat(a.data.resolve("pg_wal/archive_status")).isDirectoryNotContaining("glob:**.ready");
+        Files.delete(broken);
+        Files.delete(behind);
+        eventually().until(() -> a.follow().warnings().isEmpty());
+        assertThat(archive.resolve(discarded)).doesNotExist();
+        assertRestores(b);
+    }
+
+    @Test
+    void aRestoreGetsPastARebuildAndAReturnOfThePrimary() throws Exception {
+        Path broken = Files.createFile(a.home.resolve("broken"));
+        String stored = writeSegments(a, 2);
+        assertReplicates(a, b);
+        a.die();
+        run("cp", a.data + "/pg_wal/" + stored, archive.toString()); // the archiver was ended just after this
+        promote(b);
+
+        ContractContext rebuild = a.context(true);
+        replicable.follow(rebuild);
+        assertThat(rebuild.warnings()).singleElement().asString().contains(GAP);
+        kit.remove(b.context());
+        promote(a);
+        b.follow();
+
+        assertThat(kit.quickCheck(a.context()).toString()).contains(GAP);
+        Files.delete(broken);
+        eventually().until(() -> {
+            a.lead();
+            return kit.quickCheck(a.context()).equals(Health.healthy());
+        });
+        assertRestores(a);
+    }
+
+    @Test
+    void aHalfFileInTheArchiveIsNotTakenForTheSegment() throws Exception {
+        Path broken = Files.createFile(a.home.resolve("broken"));
+        String half = writeSegments(a, 1);
+        assertReplicates(a, b);
+        a.die();
+        run("truncate", "-s", "8192", archive.resolve(half).toString());
+        Files.delete(broken);
+        promote(b);
+
+        eventually().until(() -> a.follow().warnings().toString().contains("unarchived/failed/" + half));
+
+        assertThat(a.own.resolve("unarchived/failed/" + half)).content().contains("the archive has another " + half);
+        Files.delete(archive.resolve(half));
+        eventually().until(() -> a.follow().warnings().isEmpty());
+        assertRestores(b);
+    }
+
+    @Test
+    void aBackupThatWaitsForTheArchiveRefusesAMove() throws Exception {
+        Files.createFile(a.home.resolve("broken"));
+        start(List.of(
+                program("psql"),
+                "-Xd",
+                a.place(),
+                "-c",
+                "select pg_backup_start('x', true)",
+                "-c",
+                "select pg_backup_stop()"));
+        a.awaitAnswer("select count(*) from pg_stat_activity where wait_event ilike 'BackupWaitWalArchive'", "1");
+
+        assertThatThrownBy(() -> ReplicaSet.prepareMove(kit, a.context(), Side.OWNER))
+                .hasMessageContaining("a base backup");
+    }
+
+    /** Returns the name of the last one. */
+    private static String writeSegments(Node primary, int count) throws Exception {
+        String last = "";
+        for (int i = 0; i < count; i++) {
+            primary.ask("insert into t select count(*) from t");
+            last = primary.ask("select pg_walfile_name(pg_switch_wal())");
+        }
+        return last;
+    }
+
+    private static void awaitArchiver(Node primary) {
+        primary.awaitAnswer("select count(*) from pg_ls_archive_statusdir() where name like '%.ready'", "0");
+    }
+
+    /** The first backup and the archive give all rows of the primary. */
+    private void assertRestores(Node primary) throws Exception {
+        writeSegments(primary, 1);
+        awaitArchiver(primary);
+        Node restored = new Node("restored");
+        run("mv", b.home + "/backup", restored.data.toString());
+        run("touch", restored.data + "/recovery.signal");
+        String options = "-c archive_mode=off -h '' -p %d -k %s".formatted(restored.port, restored.home);
+        run(program("pg_ctl"), "-D", restored.data.toString(), "-l", restored.home + "/log", "-o", options, "start");
+        try {
+            restored.awaitAnswer("select pg_is_in_recovery()", "f");
+            String rows = "select string_agg(n::text, ' ' order by n) from t";
+            assertThat(restored.ask(rows)).isEqualTo(primary.ask(rows));
+        } finally {
+            run(program("pg_ctl"), "-D", restored.data.toString(), "-m", "immediate", "stop");
+        }
+    }
+
+    private static void run(String... command) throws IOException, InterruptedException {
+        Services.run(USER, List.of(command));
+    }
+}

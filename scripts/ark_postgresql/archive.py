@@ -1,0 +1,147 @@
+"""The WAL that a former primary has not archived.
+
+With archive_mode = on, a standby archives nothing, removes old WAL whatever its status, and marks all that it receives as archived.
+pg_rewind and a new copy replace pg_wal. So the kit first copies that WAL to DATA.ark/unarchived, and runs archive_command for it in the
+background, whichever role the server has by then. That directory has an archive_status too, which pgBackRest and WAL-G read.
+"""
+
+from __future__ import annotations
+
+from ark_postgresql.server import last_ran_as_primary
+from ark_postgresql.wal import segment_end
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from ark_postgresql.history import History
+    from ark_postgresql.replicated import Replicated
+    from ark_postgresql.streaming import Status
+
+# Copies the files that the input names from the WAL directory $1 to $2. From then on they are no longer the server's to archive.
+# A link would not do, because PostgreSQL reuses its files.
+SET_ASIDE = r'''umask 077; mkdir -p "$2/archive_status"; trap 'rm -f "$2/new"' EXIT
+while read -r name; do
+  [ -e "$1/$name" ] || continue
+  cp --reflink=auto "$1/$name" "$2/new"; sync "$2/new"; mv "$2/new" "$2/$name"
+  : > "$2/archive_status/$name.ready"; sync "$2" "$2/archive_status"
+  : > "$1/archive_status/$name.done"; rm -f "$1/archive_status/$name.ready"
+done'''
+
+# Marks all files of the WAL directory $1 as archived.
+MARK_DONE = 'for file in "$1"/archive_status/*.ready; do [ ! -e "$file" ] || mv "$file" "${file%.ready}.done"; done'
+
+# Tries once to archive each file of the data $2, by the commands that the program $1 reads from its configuration. They may hold
+# passwords, so the kit never sees them. A careful archive_command refuses a file that the archiver had stored just before it was
+# ended; restore_command then shows that the archive has it. The copies of a history file differ in their comments.
+DRAIN = r'''postgres=$1 data=$2 spool=$2.ark/unarchived
+umask 077
+run() {
+  line=$("$postgres" -C "$1" -D "$data" -c "config_file=$data.ark/postgresql.conf") || return
+  [ -n "$line" ] || { echo "$1 is not set"; return 1; }
+  line=$(line=$line p=$2 f=$name awk 'BEGIN { rest = ENVIRON["line"]
+    while (match(rest, /%[pf%]/)) {
+      letter = substr(rest, RSTART + 1, 1)
+      printf "%s%s", substr(rest, 1, RSTART - 1), (letter == "%" ? "%" : ENVIRON[letter]); rest = substr(rest, RSTART + 2)
+    }
+    print rest }')
+  (cd "$data" && exec timeout -k 10 600 sh -c "$line") || { echo "$1 ended with exit code $?"; return 1; }
+}
+is_archived() {
+  rm -f "$spool/restored"
+  run restore_command "$spool/restored" || return
+  [ "${name#*.}" = history ] || cmp -s "$spool/restored" "$spool/$name" || { echo "the archive has another $name"; return 1; }
+}
+for file in "$spool"/*.history "$spool"/[0-9A-F]*; do
+  name=${file##*/}
+  [ -e "$file" ] || continue
+  if { run archive_command "$file" || is_archived; } > "$spool/output" 2>&1; then
+    rm -f "$spool/archive_status/$name.ready" "$file" "$spool/failed/$name"
+  else
+    mkdir -p "$spool/failed"; mv "$spool/output" "$spool/failed/$name"; sleep 1
+  fi
+done
+rm -f "$spool/restored" "$spool/output"'''
+
+
+class Backlog:
+    """The directory DATA.ark/unarchived."""
+
+    def __init__(self, server: Replicated) -> None:
+        self.server, self.ctx = server, server.ctx
+        self.wal = f'{server.data}/pg_wal'
+        self.directory = f'{server.own}/unarchived'
+
+    def files(self) -> list[str]:
+        return sorted(name for name in self.ctx.list_dir(self.directory) or [] if is_wal_file(name))
+
+    def collect(self, primary: History, standby: Status | None) -> None:
+        """Before the server follows, is rewound or is replaced."""
+        server, statuses = self.server, self.ctx.list_dir(f'{self.wal}/archive_status') or []
+        waiting = {name.removesuffix('.ready') for name in statuses if name.endswith('.ready')}
+        if not statuses or (standby and not waiting):  # commits may be waiting for this standby
+            return
+        control, files = server.control(), {*(self.ctx.list_dir(self.wal) or [])}
+        if last_ran_as_primary(control):
+            waiting |= unmarked(files, statuses)
+        names = self.in_history(sorted(waiting & files), control, primary)
+        # With always, the other servers archive what they have received. The value is empty if the configuration has an error.
+        if not names or server.configured(server.users_config(), 'archive_mode')['archive_mode'] in ('off', 'always'):
+            return
+        self.ctx.log.info(f'archiving {len(names)} WAL files that this server has left as a primary, from {names[0]} on')
+        copied = server.as_user('sh', '-ec', SET_ASIDE, 'sh', self.wal, self.directory, text=''.join(f'{name}\n' for name in names))
+        self.drain()
+        if not copied.ok:
+            raise self.ctx.KitError('TRANSIENT', f'cannot copy the WAL that is not archived to {self.directory}: {server.error_of(copied)}.'
+                                                 ' Next: make room there, or wait until the files in it are archived')
+
+    def in_history(self, names: list[str], control: dict[str, str], primary: History) -> list[str]:
+        """Leaves out the writes that the primary lacks: a recovery could replay them, and then could not reach the primary's timeline."""
+        server, floor, terms = self.server, self.server.cluster.floor, self.server.terms()
+        identity = control.get('Database system identifier', terms.identity)
+        if floor and identity != floor.identity:
+            return []
+        ends = {}
+        for timeline in {int(name[:8], 16) for name in names} & {each.parent for each in primary.promotions}:
+            if timeline == 1 or self.ctx.exists(server.history_file(timeline)):
+                own = server.history_of(timeline)
+                terms.complete(identity, own, was_primary=False)
+                if own.shared_with(primary) == len(own.promotions):  # otherwise it is another timeline of the same number
+                    ends[timeline] = primary.promotions[len(own.promotions)].at
+        names = [name for name in names if int(name[:8], 16) in ends]
+        segments = [name for name in names if len(name) == 24]
+        size = int(server.must(f'read {self.wal}', server.as_user('stat', '-c', '%s', f'{self.wal}/{segments[0]}'))) if segments else 0
+        return [name for name in names if len(name) != 24 or segment_end(name, size) <= ends[int(name[:8], 16)]]
+
+    def disown_copied_files(self) -> None:
+        """pg_rewind copies the primary's archive_status. After a promotion, this server would archive those files a second time."""
+        self.server.must(f'change {self.wal}/archive_status', self.server.as_user('sh', '-ec', MARK_DONE, 'sh', self.wal))
+
+    def drain(self) -> None:
+        """Starts to archive the files, unless that is under way. The commands get the environment that the server gives them."""
+        if self.files():
+            self.ctx.spawn(['env', '-i', 'PATH=/usr/local/bin:/usr/bin:/bin', 'LC_MESSAGES=C', 'flock', '-no', self.directory,
+                            'sh', '-c', DRAIN, 'ark-archive', self.server.program('postgres'), self.server.data],
+                           log='/dev/null', user=self.server.user, cwd='/', shared=True)
+
+    def warning(self) -> str:
+        """Has no count, because each new text is an event."""
+        files = self.files()
+        if not files:
+            return ''
+        gap = f'the WAL archive lacks files from the time when {self.ctx.node} was the primary, so a restore cannot get past them'
+        if failed := sorted({*files} & {*(self.ctx.list_dir(f'{self.directory}/failed') or [])}):
+            return (f'{gap}. They could not be archived. Next: read {self.directory}/failed/{failed[0]}, and repair archive_command,'
+                    f' or archive the files in {self.directory} yourself and delete them')
+        return f'{gap} yet. They are being archived. Next: wait; they are in {self.directory}'
+
+
+def is_wal_file(name: str) -> bool:
+    """A segment, or a file that ends in .history, .partial or .backup."""
+    return len(name) > 8 and not name[:8].strip('0123456789ABCDEF')
+
+
+def unmarked(files: set[str], statuses: list[str]) -> set[str]:
+    """The segments without a status on the last timeline, if that was being archived. A power cut can lose a .ready file."""
+    marked = {name.rpartition('.')[0] for name in statuses}
+    timeline = max((name[:8] for name in files if len(name) == 24), default='')
+    is_archived = any(name.startswith(timeline) for name in marked)
+    return {name for name in files - marked if is_archived and len(name) == 24 and name.startswith(timeline)}
