@@ -7,6 +7,7 @@ run_directory=/run/ark-filesystem
 # Held by the processes that check and unmount. One that hangs in the kernel cannot be killed, and keeps its lock.
 check_lock=$run_directory/.${tag//\//%}.check
 umount_lock=$run_directory/.${tag//\//%}.umount
+takeover_file=$run_directory/.${tag//\//%}.takeover # see takeover.sh
 
 readonly TIMED_OUT=137
 

@@ -1,8 +1,9 @@
-# shellcheck shell=bash disable=SC2034,SC2154
+# shellcheck shell=bash disable=SC2034,SC2154 source-path=SCRIPTDIR
 # Releases what the note names, for remove and letgo. Sourced after holders.sh.
 #
 # Each round reads the kernel's tables anew, so it does not matter what an earlier or a concurrent release has done. A disk is released
 # when it can be opened exclusively, whatever the tables say. Whatever it does apart from unmounting the directory is printed, for the log.
+. "${BASH_SOURCE[0]%/*}/takeover.sh"
 
 hangs="$directory is not released yet: the kernel is waiting for its disk or server, and may still write. Next: dmesg"
 
@@ -166,16 +167,22 @@ release() {
   (($1 > 0)) || signal=KILL force=(-f) # aborts calls to a server that does not answer
   [[ ! -e $lost_list || -n $(lost_volumes) ]] || rm -f "$lost_list"
   find_scope
+  if (($1 > 0)); then spare_xfs; else shut_down_xfs; fi
+  require_no_takeover
   unmount_in self # usually that is all
   until is_released; do
     ((round < 4 || SECONDS - start <= $2)) || { explain && return 1; }
     ((round < 2)) || sleep 0.1
+    ((round == 0)) || require_no_takeover
+    (($1 == 0 && round == 0)) && watch_for_takeover
+    (($1 == 0 && round == 2)) && flush_early
     ((SECONDS - ${first_signal:-$SECONDS} <= $1)) || signal=KILL
     ((SECONDS - start <= $1 + 1)) || force=(-f)
     [ "$scope" = disk ] && ((round > 0 && ${#pids[@]} == 0)) && replace_directories
     release_round
     round=$((round + 1))
   done
+  rm -f "$takeover_file"
   [ "$scope" = disk ] || remove_idle_copies
   [ ! -e "$lost_list" ] || lost_volumes | sed 's/^/warning: /'
   return 0

@@ -177,11 +177,13 @@ class NfsServerFailoverTest {
                         Integer.toString(epoch)));
     }
 
-    /** A backup has just frozen the disk. */
+    /** A backup has just frozen the disk. The release may also name copies of the mount, in namespaces that other tests have made. */
     private void stop(Node node) throws Exception {
         kit.remove(node.resource().within(Duration.ofMinutes(1)));
         shell("fsfreeze --freeze disk");
-        assertThat(disk(node).run("remove")).isEqualTo(new KitFiles.Ending(0, "thawed " + directory + "/disk"));
+        KitFiles.Ending removed = disk(node).run("remove");
+        assertThat(removed.said()).startsWith("thawed " + directory + "/disk");
+        assertThat(removed.exitCode()).as(removed.said()).isZero();
     }
 
     private void awaitLockedWrites(Process client) throws Exception {
