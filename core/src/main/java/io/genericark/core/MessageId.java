@@ -199,6 +199,7 @@ public enum MessageId {
     NO_STANDBY(2117, "{} has no standby"),
     RUNS_ON_STANDBY(2118, "{} runs, although that node does not own it"),
     MAY_START_ON_STANDBY(2119, "{} may start automatically, although that node does not own it"),
+    COPY_NOT_READY(2121, "the copy of {} is not ready to take over"),
 
     // Failover and recovery
     SERVICE_MOVED(2201, "{} moves to {}, epoch {}: {}"),

@@ -88,17 +88,22 @@ public final class ResourceProbes {
         if (error.isEmpty()) {
             return isConclusive(answer) ? Sighting.of(tag, Verdict.STOPPED) : unknown(tag, answer);
         }
-        var rule = rule(resource);
-        if (rule.checksReplica()
-                && rule.trustsQuickCheck()
-                && byQuickCheck(resource, end).verdict() == Verdict.STOPPED) {
+        if (isOnlyAReplica(resource, end)) {
             return Sighting.of(tag, Verdict.STOPPED);
         }
         return new Sighting(
                 tag,
-                rule.trustsStandbyCheck() ? Verdict.RUNNING : Verdict.HEALTHY,
+                rule(resource).trustsStandbyCheck() ? Verdict.RUNNING : Verdict.HEALTHY,
                 detail(error.get()),
                 error.get().advice());
+    }
+
+    /** Whether an error of the standby check is about a replica that is down or damaged, and not about a second primary. */
+    boolean isOnlyAReplica(Resource resource, long endNanos) throws InterruptedException {
+        var rule = rule(resource);
+        return rule.checksReplica()
+                && rule.trustsQuickCheck()
+                && byQuickCheck(resource, endNanos).verdict() == Verdict.STOPPED;
     }
 
     /** Whether a standby check has looked at everything. */

@@ -36,10 +36,14 @@ final class StandbyMonitor {
     /** This long after a placement has changed, its release or restore is done. */
     private static final Duration SETTLED = Duration.ofSeconds(10);
 
+    private static final List<MessageId> TITLES =
+            List.of(MessageId.RUNS_ON_STANDBY, MessageId.MAY_START_ON_STANDBY, MessageId.COPY_NOT_READY);
+
     private final NodeId self;
     private final Duration interval;
     private final CheckPort outside;
     private final LongSupplier nanoTime;
+    private final ResourceProbes probes;
     private final Map<Tag, Placed> placed = new HashMap<>();
     private final Map<Tag, Long> dueNanos = new HashMap<>();
 
@@ -54,6 +58,7 @@ final class StandbyMonitor {
         this.interval = interval;
         this.outside = outside;
         this.nanoTime = nanoTime;
+        probes = new ResourceProbes(self, outside, nanoTime);
     }
 
     /** Checks what is due. */
@@ -135,8 +140,15 @@ final class StandbyMonitor {
         var finished = KitAnswers.await(
                 outside.inspect(KitAction.STANDBY_CHECK, resource, resource.parametersOn(self), timeoutMillis),
                 timeoutMillis);
-        var problems = KitDiagnostics.problems(finished.findings())
-                .map(found -> problem(tag, found))
+        var found = KitDiagnostics.problems(finished.findings()).toList();
+        var end = nanoTime.getAsLong() + Duration.ofMillis(timeoutMillis).toNanos();
+        var error = found.stream().anyMatch(each -> each.severity() == Severity.ERROR)
+                        && probes.isOnlyAReplica(resource, end)
+                ? MessageId.COPY_NOT_READY
+                : MessageId.RUNS_ON_STANDBY;
+        var problems = found.stream()
+                .map(each ->
+                        problem(tag, each.severity() == Severity.ERROR ? error : MessageId.MAY_START_ON_STANDBY, each))
                 .toList();
         // a check that has overlapped a move may have seen the restore
         if (isSettledStandby(outside.state(), resource)
@@ -155,17 +167,18 @@ final class StandbyMonitor {
         return interval.toNanos() / 100 * (90 + Math.floorMod((self + "/" + tag).hashCode(), 20));
     }
 
-    private Diagnostic problem(Tag tag, Diagnostic found) {
+    /** Its title names no owner: a problem is known by its title, and one whose title changes counts as solved. */
+    private Diagnostic problem(Tag tag, MessageId title, Diagnostic found) {
         return new Diagnostic(
                 found.severity(),
-                title(tag, found.severity()),
+                Message.of(title, tag),
                 ResourceProbes.detail(found),
                 found.advice().isEmpty() ? Message.EMPTY : Message.of("on {}: {}", self, found.advice()));
     }
 
-    /** It names no owner: a problem is known by its title, and one whose title changes counts as solved. */
-    private static Message title(Tag tag, Severity severity) {
-        return Message.of(severity == Severity.ERROR ? MessageId.RUNS_ON_STANDBY : MessageId.MAY_START_ON_STANDBY, tag);
+    private static boolean hasTitle(Diagnostic problem, MessageId title, Tag tag) {
+        return problem.isAbout(
+                new Diagnostic(problem.severity(), Message.of(title, tag), Message.EMPTY, Message.EMPTY));
     }
 
     /** Forgets what was found of resources that are in service here, deleted or in maintenance. Call it every few seconds. */
@@ -190,7 +203,7 @@ final class StandbyMonitor {
         known(state).forEach((tag, problems) -> {
             var resource = state.resources().get(tag);
             if (resource != null
-                    && problems.stream().anyMatch(problem -> problem.severity() == Severity.ERROR)
+                    && problems.stream().anyMatch(problem -> hasTitle(problem, MessageId.RUNS_ON_STANDBY, tag))
                     && !state.replicationOf(tag).isOn()
                     && ProbeRule.of(state, resource, outside.kits()).trustsStandbyCheck()) {
                 strays.add(tag);
@@ -217,8 +230,7 @@ final class StandbyMonitor {
         return node == null
                 ? List.of()
                 : node.problems().stream()
-                        .filter(problem -> problem.isAbout(new Diagnostic(
-                                problem.severity(), title(tag, problem.severity()), Message.EMPTY, Message.EMPTY)))
+                        .filter(problem -> TITLES.stream().anyMatch(title -> hasTitle(problem, title, tag)))
                         .toList();
     }
 }

@@ -45,6 +45,7 @@ class StandbyMonitorTest implements StrictCheckPort {
     private final StandbyMonitor monitor = new StandbyMonitor(B, MINUTE, this, () -> nanos());
     private ClusterState state = ClusterState.EMPTY;
     private Outcome outcome = Outcome.OK;
+    private Outcome health = Outcome.UNKNOWN;
     private List<Preflight.Finding> findings =
             List.of(new Preflight.Finding(Preflight.Severity.ERROR, "app.service is active", "", "systemctl stop app"));
     private Runnable meanwhile = () -> {};
@@ -203,6 +204,27 @@ class StandbyMonitorTest implements StrictCheckPort {
         assertThat(restarted.problems()).isEmpty();
     }
 
+    @Test
+    void aReplicaThatIsDownDoesNotRun() throws InterruptedException {
+        var disk = new Tag("disk");
+        create(disk, "drbd", Map.of(A, 1, B, 2));
+        apply(new Command.Restore(disk, A));
+        findings = List.of(new Preflight.Finding(Preflight.Severity.ERROR, "r0 is down", "", "drbdadm up r0"));
+        health = Outcome.FAILED;
+        settle();
+        monitor.tick();
+
+        assertThat(monitor.problems())
+                .extracting(problem -> problem.on(B).text())
+                .contains("on b, the copy of disk is not ready to take over: r0 is down");
+        assertThat(monitor.strays()).doesNotContain(disk);
+
+        health = Outcome.HEALTHY; // it is primary
+        pass(MINUTE.multipliedBy(2));
+        monitor.tick();
+        assertThat(monitor.strays()).contains(disk);
+    }
+
     private void settle() throws InterruptedException {
         monitor.tick();
         pass(SETTLED);
@@ -248,12 +270,17 @@ class StandbyMonitorTest implements StrictCheckPort {
         return List.of(
                 kit("ebs-volume", "{}", Ability.STANDBY_CHECK),
                 kit("web", "", Ability.STANDBY_CHECK),
+                kit("drbd", "", Ability.STANDBY_CHECK, Ability.DATA_CHECK, Ability.CHECK_AFTER_REMOVE),
                 kit("old", "", Ability.QUICK_CHECK));
     }
 
     @Override
     public CompletableFuture<FromHost.Finished> inspect(
             KitAction action, Resource resource, Map<String, String> parameters, long timeoutMillis) {
+        if (action == KitAction.QUICK_CHECK && resource.kit().equals("drbd")) {
+            return CompletableFuture.completedFuture(new FromHost.Finished(
+                    1, health, "", "", 0, Optional.empty(), List.of(), List.of(), List.of(), "", List.of()));
+        }
         assertThat(action).isEqualTo(KitAction.STANDBY_CHECK);
         checked.add(resource.tag());
         meanwhile.run();
