@@ -154,6 +154,17 @@ class JavaScriptKitTest {
     }
 
     @Test
+    void aRequestedPreflightGivesWayToARestoreButNotToACheck() {
+        long checked = host.start("examined.js", KitAction.REQUESTED_PREFLIGHT, "requested", Map.of(), 0, 1_000);
+        assertThat(host.run("examined.js", QUICK_CHECK, "requested").outcome()).isEqualTo(Outcome.HEALTHY);
+        assertThat(host.answer(checked).outcome()).isEqualTo(Outcome.TIMED_OUT);
+
+        long restored = host.start("examined.js", KitAction.REQUESTED_PREFLIGHT, "requested", Map.of(), 0, 90_000);
+        assertThat(host.run("examined.js", RESTORE, "requested").outcome()).isEqualTo(Outcome.OK);
+        assertThat(host.answer(restored).outcome()).isEqualTo(Outcome.CANCELLED);
+    }
+
+    @Test
     void aRehearsalGivesWayToARestore() {
         long running = host.start("examined.js", KitAction.DEEP_PREFLIGHT, "rehearsed", Map.of(), 0, 90_000);
         long queued = host.start("examined.js", KitAction.PLAN, "rehearsed", Map.of(), 0, 90_000);

@@ -37,6 +37,14 @@ public enum KitAction {
             Cancelled.BY_ANY_FOREGROUND,
             Script.IF_EXECUTABLE,
             "preflight check of permissions and prerequisites"),
+    /** A preflight that an operator waits for. One that gave way to checks would never end if it took longer than their interval. */
+    REQUESTED_PREFLIGHT(
+            "preflight",
+            Ability.PREFLIGHT,
+            Effect.READS,
+            Cancelled.BY_START_OR_STOP,
+            Script.NONE,
+            "preflight check on request"),
     DEEP_PREFLIGHT(
             "deepPreflight",
             Ability.PREFLIGHT,
@@ -153,7 +161,7 @@ public enum KitAction {
         NEVER,
         BY_START_OR_STOP,
         BY_FENCE,
-        /** The action is cancelled by every other one, except the periodic checks that run in the background. */
+        /** The action is cancelled by every other one, except a requested preflight and the periodic checks that run in the background. */
         BY_ANY_FOREGROUND
     }
 
@@ -251,7 +259,10 @@ public enum KitAction {
             case BY_START_OR_STOP -> other.effect == Effect.STARTS || other.effect == Effect.STOPS;
             case BY_FENCE -> other == FENCE;
             case BY_ANY_FOREGROUND ->
-                other.cancelled != Cancelled.BY_ANY_FOREGROUND && other != DATA_CHECK && !other.replicates();
+                other.cancelled != Cancelled.BY_ANY_FOREGROUND
+                        && other != REQUESTED_PREFLIGHT
+                        && other != DATA_CHECK
+                        && !other.replicates();
         };
     }
 

@@ -1,5 +1,6 @@
 package io.genericark.kithost.host;
 
+import io.genericark.api.Ability;
 import io.genericark.api.KitException;
 import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
@@ -160,7 +161,7 @@ final class ActionRun {
                 context.assumeLocalCheck();
             }
             List<Preflight.Finding> unreadable = context.unreadableSecrets();
-            var isPreflight = request.action() == KitAction.PREFLIGHT || request.action() == KitAction.DEEP_PREFLIGHT;
+            var isPreflight = request.action().ability().equals(Optional.of(Ability.PREFLIGHT));
             if (isPreflight && !unreadable.isEmpty()) {
                 return KitCall.Answer.examined(unreadable);
             }

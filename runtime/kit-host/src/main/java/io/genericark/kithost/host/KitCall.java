@@ -159,7 +159,7 @@ final class KitCall {
                 kit instanceof Plannable plannable ? Answer.planned(plannable.plan(ctx)) : unsupported(kit, action);
             case TRACE ->
                 kit instanceof Traceable traceable ? Answer.traced(traceable.trace(ctx)) : unsupported(kit, action);
-            case PREFLIGHT ->
+            case PREFLIGHT, REQUESTED_PREFLIGHT ->
                 kit instanceof Preflight preflight
                         ? Answer.examined(preflight.preflight(ctx))
                         : unsupported(kit, action);

@@ -43,7 +43,7 @@ record NodeInspections(
             case QUICK_CHECK -> KitAction.QUICK_CHECK;
             case DEEP_CHECK -> KitAction.DEEP_CHECK;
             case PLAN -> KitAction.PLAN;
-            case PREFLIGHT -> KitAction.PREFLIGHT;
+            case PREFLIGHT -> KitAction.REQUESTED_PREFLIGHT;
             case TRACE -> KitAction.TRACE;
             case SNAPSHOT -> KitAction.SNAPSHOT;
         };

@@ -33,6 +33,7 @@ record TracedActions(NodeId self, KitHosts kitHosts) {
         }
         var action = Arrays.stream(KitAction.values())
                 .filter(each -> each.word().equals(run.action()) && !each.changes())
+                .filter(each -> each != KitAction.PREFLIGHT) // leaves the requested one
                 .findFirst();
         if (action.isEmpty()) {
             return new AdminReply.Failed(

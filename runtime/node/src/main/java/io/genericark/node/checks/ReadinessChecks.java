@@ -37,6 +37,11 @@ record ReadinessChecks(NodeId self, CheckPort outside, Supplier<Optional<Diagnos
         return ask(resource, KitAction.PREFLIGHT, resource.parametersOn(self));
     }
 
+    /** The same for an operator who waits, so the resource's checks do not cancel it. */
+    Answer requestedPreflight(Resource resource) throws InterruptedException {
+        return ask(resource, KitAction.REQUESTED_PREFLIGHT, resource.parametersOn(self));
+    }
+
     /** The plan of a restore, the deep preflight and the store. Empty if the kit would miss what the children provide. */
     Optional<RehearsalFindings> rehearse(Resource resource) throws InterruptedException {
         var state = outside.state();

@@ -186,7 +186,7 @@ public final class ReadinessScheduler {
         var all = new ArrayList<Examination>();
         for (var resource : own().values().stream().filter(which).toList()) {
             var epoch = epoch(resource);
-            var answer = checks.preflight(resource);
+            var answer = checks.requestedPreflight(resource);
             rememberPreflight(resource, epoch, answer);
             all.add(answer.examination());
         }

@@ -32,7 +32,7 @@ public final class KitAnswers {
     }
 
     /**
-     * Asks again if an inspection had to give way. A resource with drift is repaired after every check, so a preflight may give way to
+     * Asks again if an inspection had to give way. A resource with drift is repaired after every check, so a periodic preflight may give way to
      * both. The next request waits for them.
      */
     public static CompletableFuture<FromHost.Finished> askingAgain(

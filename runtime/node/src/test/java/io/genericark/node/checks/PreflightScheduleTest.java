@@ -334,7 +334,7 @@ class PreflightScheduleTest implements StrictCheckPort {
     @Override
     public CompletableFuture<FromHost.Finished> inspect(
             KitAction action, Resource resource, Map<String, String> parameters, long timeoutMillis) {
-        assertThat(action).isEqualTo(KitAction.PREFLIGHT);
+        assertThat(action).isIn(KitAction.PREFLIGHT, KitAction.REQUESTED_PREFLIGHT);
         examined.add(resource.tag());
         return CompletableFuture.completedFuture(new FromHost.Finished(
                 1, outcome, "reason", "", 0, Optional.empty(), List.of(), findings, List.of(), "", List.of()));
