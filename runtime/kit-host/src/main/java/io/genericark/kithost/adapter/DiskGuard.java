@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Makes a disk that an agent or a unit mounts as safe as one of the kit {@code filesystem}. An outdated mount is neither adopted nor
- * unmounted, and a stop counts only when the block device is free. The script {@code filesystem/delegated} decides, and lets everything pass
- * that is no disk. Blocks as that script does.
+ * Makes a disk that an agent or a unit mounts as safe as one of the kit {@code filesystem}. An outdated mount, or one of another
+ * disk, is neither adopted nor unmounted, and a stop counts only when the block device is free. The script {@code filesystem/delegated}
+ * decides, and lets everything pass that is no disk. Blocks as that script does.
  *
  * @param device empty if only the mount can tell
  */
@@ -23,7 +23,8 @@ record DiskGuard(Path program, String directory, String device, String options) 
     /** The script is in the state directory, whose file system may be mounted {@code noexec}. */
     private static final String SHELL = "/bin/bash";
 
-    private static final int OUTDATED = 3;
+    private static final int REFUSED = 3;
+    private static final int SILENT = 4;
     private static final String WARNING = "warning: ";
 
     /** The start or the stop of the agent or unit. */
@@ -32,7 +33,7 @@ record DiskGuard(Path program, String directory, String device, String options) 
     }
 
     /**
-     * Runs a start, unless this node has an outdated mount. The start registers the release step, which would unmount that. A move goes on
+     * Runs a start, unless the script refuses it. The start registers the release step, which would unmount what is there. A move goes on
      * to another node. An operator's start does not, because the operator may be working on that mount: its remove fails, too.
      */
     static void start(Optional<DiskGuard> guard, AdapterRun run, Step start) throws KitException {
@@ -57,6 +58,13 @@ record DiskGuard(Path program, String directory, String device, String options) 
         }
     }
 
+    /** Ends a freeze on the owner, because what writes to the disk cannot be stopped during one. Fails on a target that would not start. */
+    static void prepareMove(Optional<DiskGuard> guard, AdapterRun run) throws KitException {
+        if (guard.isPresent()) {
+            guard.get().require("move", run, KitException.Kind.BROKEN);
+        }
+    }
+
     /** The lines of a release step. They succeed only if the disk is released, and the lines of the agent or unit succeed. */
     static String release(Optional<DiskGuard> guard, KitContext ctx, String own) {
         return guard.map(it -> it.command("letgo", ctx).stream()
@@ -66,23 +74,23 @@ record DiskGuard(Path program, String directory, String device, String options) 
                 .orElse(own);
     }
 
-    /** For a standby check. The stop of the agent or unit would be the wrong advice for an outdated mount. */
+    /** For a standby check. The stop of the agent or unit would be the wrong advice for an outdated mount. Unknown for a silent disk. */
     static Optional<Finding> outdatedMount(Optional<DiskGuard> guard, AdapterRun run) throws KitException {
         return guard.isEmpty()
                 ? Optional.empty()
-                : outdated(run.run(guard.get().command("inspect", run.ctx()), Map.of()));
+                : refusal(run.run(guard.get().command("inspect", run.ctx()), Map.of()));
     }
 
-    private void require(String step, AdapterRun run, KitException.Kind ifOutdated) throws KitException {
+    private void require(String step, AdapterRun run, KitException.Kind ifRefused) throws KitException {
         ChildResult result =
                 run.runLogged(command(step, run.ctx()), Map.of(), run.ctx().timeLeft());
-        Optional<Finding> outdated = outdated(result);
-        if (outdated.isPresent()) {
+        Optional<Finding> refusal = refusal(result);
+        if (refusal.isPresent()) {
             throw new KitException(
-                    ifOutdated,
+                    ifRefused,
                     directory + " is left as it is",
-                    outdated.get().what(),
-                    outdated.get().next());
+                    refusal.get().what(),
+                    refusal.get().next());
         } else if (!result.succeeded()) {
             throw new KitException(
                     KitException.Kind.BROKEN,
@@ -96,11 +104,16 @@ record DiskGuard(Path program, String directory, String device, String options) 
                 .forEach(line -> run.ctx().warn(line.substring(WARNING.length())));
     }
 
-    private static Optional<Finding> outdated(ChildResult result) {
+    private static Optional<Finding> refusal(ChildResult result) {
         List<String> lines = result.out().lines().toList();
-        return result.ending() == ChildResult.Ending.EXITED && result.exitCode() == OUTDATED && lines.size() >= 2
-                ? Optional.of(new Finding(Severity.ERROR, lines.getFirst(), "", lines.getLast()))
-                : Optional.empty();
+        if (result.ending() != ChildResult.Ending.EXITED || lines.size() < 2) {
+            return Optional.empty();
+        }
+        return switch (result.exitCode()) {
+            case REFUSED -> Optional.of(new Finding(Severity.ERROR, lines.getFirst(), "", lines.getLast()));
+            case SILENT -> Optional.of(new Finding(Severity.UNKNOWN, lines.getFirst(), "", lines.getLast()));
+            default -> Optional.empty();
+        };
     }
 
     /** Of the options only {@code ro} matters, and the others may contain a password. */

@@ -5,6 +5,7 @@ import io.genericark.api.DeepCheck;
 import io.genericark.api.Health;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
+import io.genericark.api.MovePreparation;
 import io.genericark.api.Preflight;
 import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.plugins.ContentHash;
@@ -28,7 +29,7 @@ import java.util.function.Predicate;
  *
  * <p>Thread-safe; blocks as its agent does.
  */
-final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCheck, LocalCheck {
+final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCheck, LocalCheck, MovePreparation {
 
     private static final int DEEPEST = 20;
 
@@ -62,6 +63,7 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
         }
         if (isFilesystem()) { // a mount that was there before the first start says nothing against its monitor
             abilities.add(Ability.CHECK_AFTER_REMOVE);
+            abilities.add(Ability.PREPARE_MOVE);
         }
         return Set.copyOf(abilities);
     }
@@ -297,6 +299,16 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
                             agent.stopCommand(ctx, metaData)))
                     : List.of();
         });
+    }
+
+    @Override
+    public void prepareMove(KitContext ctx) throws KitException {
+        if (isFilesystem()) {
+            during(KitAction.PREPARE_MOVE, ctx, run -> {
+                DiskGuard.prepareMove(disk(ctx), run);
+                return true;
+            });
+        }
     }
 
     private OcfRun calls(AdapterRun run) {

@@ -5,6 +5,7 @@ import io.genericark.api.Health;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.KitException;
+import io.genericark.api.MovePreparation;
 import io.genericark.api.Preflight;
 import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.protocol.AdapterSettings;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A kit for a systemd unit: restore starts it, remove stops it, its parts, and what would start it again, recover restarts it, and
@@ -31,7 +33,7 @@ import java.util.regex.Pattern;
  *
  * <p>Thread-safe; blocks as {@code systemctl} does.
  */
-final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
+final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck, MovePreparation {
 
     private static final Pattern UNIT = Pattern.compile("[A-Za-z0-9._@\\\\-]{1,255}");
     private static final Pattern TEMPLATE = Pattern.compile("(.+@)(\\.[a-z]+)?");
@@ -124,9 +126,13 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
         return UnitTimeouts.ask(settings.systemctl(), unit, children).applyTo(descriptor());
     }
 
+    private boolean isMount() {
+        return unit.endsWith(".mount");
+    }
+
     /** What and Options of an active unit come from the mount table, where a bind mount looks like its disk. */
     private Optional<DiskGuard> disk(Systemctl systemctl, UnitState state) throws KitException {
-        if (!unit.endsWith(".mount")) {
+        if (!isMount()) {
             return Optional.empty();
         }
         Map<String, String> mount = systemctl.properties(unit, "Where,What,Options");
@@ -220,7 +226,20 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
 
     @Override
     public Set<Ability> abilities() {
-        return Ability.of(this, Ability.CHECK_AFTER_REMOVE);
+        return Ability.of(this, Ability.CHECK_AFTER_REMOVE).stream()
+                .filter(ability -> ability != Ability.PREPARE_MOVE || isMount())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public void prepareMove(KitContext ctx) throws KitException {
+        if (isMount()) {
+            during(KitAction.PREPARE_MOVE, ctx, run -> {
+                Systemctl systemctl = systemctl(run);
+                DiskGuard.prepareMove(disk(systemctl, systemctl.show(unit)), run);
+                return true;
+            });
+        }
     }
 
     @Override

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.KitException;
+import io.genericark.api.MovePreparation;
 import io.genericark.api.Ownership;
+import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.StandbyCheck;
 import io.genericark.testing.DiskHolder;
@@ -154,7 +156,7 @@ class FilesystemAdaptersTest {
         var mount = started(by, disk, "ext4", "rw");
         var process = DiskHolder.USER_NAMESPACE.start(namespace, directory, root);
 
-        assertThatThrownBy(() -> mount.kit().remove(mount.resource().within(Duration.ofSeconds(10))))
+        assertThatThrownBy(() -> mount.kit().remove(mount.resource().within(Duration.ofSeconds(30))))
                 .hasMessageContaining(disk + " is still in use");
         assertThat(Machine.tryRelease(mount.resource().letGoSteps().getLast()).exitCode())
                 .isNotZero();
@@ -169,6 +171,19 @@ class FilesystemAdaptersTest {
         mount.kit().remove(mount.resource());
 
         assertThat(disk.isMounted()).isFalse();
+    }
+
+    /** A service that writes to it could not be stopped otherwise. */
+    @ParameterizedTest
+    @EnumSource
+    void aPlannedMoveEndsAFreeze(Mounter by) throws Exception {
+        var mount = started(by, disk, "ext4", "rw");
+        namespace.run("fsfreeze -f \"$1\"", directory);
+
+        ((MovePreparation) mount.kit()).prepareMove(mount.resource());
+
+        assertThat(namespace.run("fsfreeze -u \"$1\" 2>/dev/null || echo thawed", directory))
+                .isEqualTo("thawed");
     }
 
     @ParameterizedTest
@@ -272,6 +287,107 @@ class FilesystemAdaptersTest {
         }
 
         assertThat(isMounted(directory)).isTrue();
+    }
+
+    @Test
+    void anotherDiskOnTheDirectoryIsNeitherServedNorUnmounted() throws Exception {
+        try (var other = copyOfTheDisk()) {
+            namespace.run("mount \"$1\" \"$2\"", other, directory);
+            var mount = mount(Mounter.AGENT, disk, "ext4", "rw");
+
+            assertThatThrownBy(() -> mount.kit().restore(mount.resource()))
+                    .hasMessageContaining(other + " is mounted there, and not " + disk);
+            assertThatThrownBy(() -> mount.kit().remove(mount.resource())).hasMessageContaining("is left as it is");
+
+            assertThat(other.isMounted()).isTrue();
+            namespace.run("umount \"$1\"", directory);
+            mount.kit().remove(mount.resource());
+            mount.kit().restore(mount.resource());
+            assertThat(disk.isMounted()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theReleaseStepFreesADiskThatAnotherOneHides(Mounter by) throws Exception {
+        try (var other = copyOfTheDisk()) {
+            var mount = started(by, disk, "ext4", "rw");
+            DiskHolder.PRIVATE_NAMESPACE.start(namespace, directory, root);
+            namespace.run("mount \"$1\" \"$2\"", other, directory);
+
+            Machine.release(mount.resource().letGoSteps().getLast());
+
+            assertThat(disk.isMounted()).isFalse();
+        }
+    }
+
+    @Test
+    void aMountIsKnownByItsDeviceAfterItsNameHasVanished() throws Exception {
+        namespace.run("mount -t tmpfs names /dev/shm; ln -s \"$1\" /dev/shm/by-id", disk);
+        var mount = started(Mounter.AGENT, "/dev/shm/by-id", "ext4", "rw");
+        namespace.run("rm /dev/shm/by-id");
+
+        mount.kit().restore(mount.resource());
+        mount.kit().remove(mount.resource());
+
+        assertThat(disk.isMounted()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AGENT, -L", "UNIT, LABEL="})
+    void aLabelThatSeveralDisksHaveIsRefused(Mounter by, String prefix) throws Exception {
+        var label = "ark" + ProcessHandle.current().pid();
+        namespace.run("e2label \"$1\" \"$2\"; sync \"$1\"", disk, label);
+        try (var snapshot = copyOfTheDisk()) {
+            var mount = mount(by, prefix + label, "ext4", "rw");
+
+            assertThatThrownBy(() -> mount.kit().restore(mount.resource()))
+                    .hasMessageContainingAll("several disks", disk.path(), snapshot.path());
+            mount.kit().remove(mount.resource());
+
+            assertThat(isMounted(directory)).isFalse();
+        }
+    }
+
+    @Test
+    void aSilentDiskHidesNoOutdatedMount() throws Exception {
+        namespace.run("mount \"$1\" \"$2\"", disk, directory);
+        var mount = mount(Mounter.AGENT, disk, "ext4", "rw");
+        var resource = afterNodeB(mount).within(Duration.ofSeconds(20));
+        silenceTheDisk();
+
+        assertThatThrownBy(() -> mount.kit().restore(resource)).hasMessageContaining("may be outdated");
+        assertThatThrownBy(() -> mount.kit().remove(afterNodeB(mount))).hasMessageContaining("may be outdated");
+
+        assertThat(isMounted(directory)).isTrue();
+    }
+
+    @Test
+    void aSilentDiskIsNeitherMountedNorCalledFree() throws Exception {
+        var mount = mount(Mounter.AGENT, disk, "ext4", "rw");
+        silenceTheDisk();
+
+        assertThat(((StandbyCheck) mount.kit()).standbyCheck(afterNodeB(mount)))
+                .singleElement()
+                .satisfies(found -> assertThat(found.severity()).isEqualTo(Preflight.Severity.UNKNOWN));
+        assertThatThrownBy(() -> mount.kit().restore(afterNodeB(mount).within(Duration.ofSeconds(20))))
+                .isInstanceOfSatisfying(
+                        KitException.class, e -> assertThat(e.kind()).isEqualTo(KitException.Kind.NOT_STARTED))
+                .hasMessageContaining("may be in use");
+        mount.kit().remove(afterNodeB(mount));
+
+        assertThat(isMounted(directory)).isFalse();
+    }
+
+    private LoopDevice copyOfTheDisk() throws Exception {
+        return LoopDevice.on(Files.copy(root.resolve("image"), root.resolve("copy")));
+    }
+
+    /** Holds the lock of the disk, as an earlier open does while it hangs in the kernel. */
+    private void silenceTheDisk() throws Exception {
+        namespace.start("""
+                exec 9>"/run/ark-filesystem/.${1##*/}.open"; flock 9; echo ready; exec sleep infinity
+                """, disk);
     }
 
     private static ContractContext afterNodeB(Mount mount) {

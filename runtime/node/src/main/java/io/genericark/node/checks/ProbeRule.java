@@ -40,13 +40,20 @@ record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit) {
 
     /** The standby check of an agent or an init script is its quickCheck, which may pass for a stopped service, or start it. */
     private boolean isBlind() {
-        return tracking.check() == Tracking.Check.PROMISED && !tracking.mayProbe(policy());
+        return tracking.check() == Tracking.Check.PROMISED && !tracking.mayProbe(policy()) && !readsMountTable();
+    }
+
+    /** A node of version 0.5.0 distrusts such a check if its first start has found the disk mounted by hand. */
+    private boolean readsMountTable() {
+        return ImpliedDependencies.mounts(resource) && policy() != CheckAfterRemove.OFF;
     }
 
     /** Whether an error of the standby check needs no other node for comparison. Before the first start, an init script looks like any kit. */
     boolean trustsStandbyCheck() {
         if (tracking.isKnown()) {
-            return tracking.check() != Tracking.Check.PROMISED || tracking.findsLocalCopy(policy());
+            return tracking.check() != Tracking.Check.PROMISED
+                    || tracking.findsLocalCopy(policy())
+                    || readsMountTable();
         }
         return isDeclared() || ImpliedDependencies.mounts(resource) || (isAdapter() && !isAgent());
     }

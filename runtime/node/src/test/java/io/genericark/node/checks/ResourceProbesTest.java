@@ -91,7 +91,8 @@ class ResourceProbesTest implements StrictCheckPort {
         "undeclared, PRESUMED_OFF, FAILED, NOT_ASKED",
         "init-script, PROMISED, FAILED, RUNNING",
         "init-script, PROMISED, NOT_ASKED, HEALTHY",
-        "init-script, PROMISED, HEALTHY, NOT_ASKED"
+        "init-script, PROMISED, HEALTHY, NOT_ASKED",
+        "ocf:heartbeat:Filesystem, PROMISED, HEALTHY, RUNNING"
     })
     void laterItCountsWhatTheCheckHasShown(String kit, Tracking.Check check, Tracking.Answer stopped, Verdict verdict) {
         create(kit);
