@@ -1,6 +1,7 @@
 package io.genericark.process;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -70,24 +71,23 @@ public final class ProcessTable {
         return Processes.CURRENT.read(pid);
     }
 
-    /** The names under which a process has opened its standard output and error for writing; none where that is not known. */
-    public static List<Path> outputFiles(long pid) {
-        List<Path> files = new ArrayList<>();
-        for (String descriptor : Platform.isWindows() ? List.<String>of() : List.of("1", "2")) {
-            Path link = PROC.resolve(Long.toString(pid), "fd", descriptor);
-            try {
-                Path name = Files.readSymbolicLink(link);
-                if (name.isAbsolute()
-                        && Files.getPosixFilePermissions(link, LinkOption.NOFOLLOW_LINKS)
-                                .contains(PosixFilePermission.OWNER_WRITE)
-                        && Files.isSameFile(link, name)) {
-                    files.add(name);
-                }
-            } catch (IOException endedOrClosed) {
-                // then it writes to no file there
+    /** The name under which a process has opened this descriptor for writing; empty where that is not known. */
+    public static Optional<Path> outputFile(long pid, int descriptor) {
+        Path link = PROC.resolve(Long.toString(pid), "fd", Integer.toString(descriptor));
+        try {
+            if (Platform.isWindows()) {
+                return Optional.empty();
             }
+            Path name = Files.readSymbolicLink(link);
+            return name.isAbsolute()
+                            && Files.getPosixFilePermissions(link, LinkOption.NOFOLLOW_LINKS)
+                                    .contains(PosixFilePermission.OWNER_WRITE)
+                            && Files.isSameFile(link, name)
+                    ? Optional.of(name)
+                    : Optional.empty();
+        } catch (IOException endedOrClosed) {
+            return Optional.empty();
         }
-        return files;
     }
 
     /** Those of these processes that read, as their standard input, a pipe to which another of them prints; none where that is not known. */
@@ -111,25 +111,46 @@ public final class ProcessTable {
 
     /** Whether a process holds a TCP socket that listens; false if it has ended, and where that is not known. */
     public static boolean isListening(long pid) {
-        Path directory = PROC.resolve(Long.toString(pid));
-        Set<String> listening = new HashSet<>();
-        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(directory.resolve("fd"))) {
-            for (Path table : List.of(directory.resolve("net/tcp"), directory.resolve("net/tcp6"))) {
-                (Files.exists(table) ? text(table) : "")
-                        .lines()
-                        .map(line -> line.strip().split(" +", -1))
-                        .filter(fields -> fields.length > 9 && fields[3].equals(TCP_LISTEN))
-                        .forEach(fields -> listening.add("socket:[" + fields[9] + "]"));
-            }
-            for (Path descriptor : descriptors) {
-                if (listening.contains(target(descriptor))) {
-                    return true;
+        return listening(Set.of(pid)).contains(pid);
+    }
+
+    /** Those for which {@link #isListening} holds. Reads the tables of a network namespace once, and only for a process that has a socket. */
+    public static Set<Long> listening(Set<Long> pids) {
+        Map<String, Set<String>> byNamespace = new HashMap<>();
+        Set<Long> found = new HashSet<>();
+        for (long pid : pids) {
+            Path directory = PROC.resolve(Long.toString(pid));
+            String namespace = target(directory.resolve("ns/net"));
+            try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(directory.resolve("fd"))) {
+                for (Path descriptor : descriptors) {
+                    String target = target(descriptor);
+                    if (target.startsWith("socket:") && !byNamespace.containsKey(namespace)) {
+                        byNamespace.put(namespace, listeningSockets(directory));
+                    }
+                    if (byNamespace.getOrDefault(namespace, Set.of()).contains(target)) {
+                        found.add(pid);
+                        break;
+                    }
                 }
+            } catch (IOException | UncheckedIOException | DirectoryIteratorException ended) {
+                // then it holds no socket
             }
-            return false;
-        } catch (IOException | DirectoryIteratorException ended) {
-            return false;
         }
+        return found;
+    }
+
+    /** The kernel lists them first, so the connections of a busy server are not read. Source: Linux, Documentation/networking/proc_net_tcp.rst. */
+    private static Set<String> listeningSockets(Path process) throws IOException {
+        Set<String> sockets = new HashSet<>();
+        for (Path table : List.of(process.resolve("net/tcp"), process.resolve("net/tcp6"))) {
+            try (Stream<String> lines = Files.exists(table) ? Files.lines(table) : Stream.empty()) {
+                lines.skip(1)
+                        .map(line -> line.strip().split(" +", -1))
+                        .takeWhile(fields -> fields.length > 9 && fields[3].equals(TCP_LISTEN))
+                        .forEach(fields -> sockets.add("socket:[" + fields[9] + "]"));
+            }
+        }
+        return sockets;
     }
 
     private static String target(Path descriptor) {

@@ -179,6 +179,31 @@ class LeftoversTest {
     }
 
     @Test
+    void norDoesOneThatKeepsItsHandlerButHasClosedItsPort() {
+        requireProgram("python3", "python3");
+        var server = """
+                exec python3 -c '
+                import os, signal, socket, time
+                port = socket.create_server(("127.0.0.1", 0))
+                def stop(*_):
+                    if port.fileno() < 0:
+                        os._exit(1)
+                    port.close()
+                    time.sleep(5)
+                    open("saved", "w")
+                    os._exit(0)
+                signal.signal(signal.SIGTERM, stop)
+                open("up", "w")
+                time.sleep(600)'
+                """;
+
+        var removed = removeInACluster("./server", "kill $(cat pid)", server, 60_000);
+
+        assertThat(directory.resolve("scripts/shop/saved")).exists();
+        assertThat(removed.warning()).isEmpty();
+    }
+
+    @Test
     void aServerThatDoesNotEndGetsOneSigtermAndThenSigkill() {
         var server = "trap 'echo TERM >> signals' TERM; touch up; while :; do sleep 0.1; done";
 
@@ -245,19 +270,44 @@ class LeftoversTest {
         assertThat(step.start().waitFor()).isZero();
     }
 
+    /** The restore leaves a process that prints something and ends, and the check fails. */
+    private void startAProcessThatEnds(String kit, String printing) throws IOException {
+        new ScriptFiles(directory)
+                .executable(kit, "restore", printing + "; sleep 600 & echo $! > pid")
+                .executable(kit, "quickCheck", "false")
+                .executable(kit, "remove", "true");
+        host.run(kit, RESTORE, kit, "", OWNED);
+        long process = pid("scripts/" + kit + "/pid");
+        Signals.process(process, Signals.Signal.KILL);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> ProcessTable.read(process).isEmpty());
+    }
+
+    private Processes processesAtCheck(String kit) {
+        return host.run(kit, QUICK_CHECK, kit, "", OWNED)
+                .observation()
+                .orElseThrow()
+                .processes();
+    }
+
     @Test
     void aFirstStartWaitsForItsServiceAfterAClientHasEnded() throws IOException {
-        new ScriptFiles(directory)
-                .executable("shop", "restore", "sleep 600 & echo $! > pid")
-                .executable("shop", "quickCheck", "false")
-                .executable("shop", "remove", "true");
-        host.run("shop", RESTORE, "web", "", OWNED);
-        long client = pid("scripts/shop/pid");
-        Signals.process(client, Signals.Signal.KILL);
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> ProcessTable.read(client).isEmpty());
+        startAProcessThatEnds("client", "echo starting >&2");
 
-        assertThat(processesAtCheck()).isEqualTo(Processes.SEEN);
+        assertThat(processesAtCheck("client")).isEqualTo(Processes.SEEN);
+    }
+
+    @Test
+    @Tag("long")
+    void aFirstStartEndsBeforeItsTimeoutOnlyIfItsProcessesHavePrintedAnError() throws IOException {
+        startAProcessThatEnds("client", "echo web");
+        startAProcessThatEnds("daemon", "echo cannot open the database >&2");
+
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(2))
+                .until(() -> processesAtCheck("daemon") == Processes.ENDED_EARLY);
+
+        assertThat(processesAtCheck("client")).isEqualTo(Processes.SEEN);
     }
 
     /** Such as the one PostgreSQL server that a member and a primary resource have. */

@@ -54,6 +54,8 @@ public final class RemainingProcesses {
     private final Set<ProcessMarker> marks;
     private final Set<Long> before;
     private final Set<Long> hadHandler;
+    private final Set<Long> wasListening;
+    private Set<Long> stillListening = Set.of();
     private final Map<Long, Long> dueMillis = new HashMap<>();
     private final Map<Long, String> signalled = new LinkedHashMap<>();
 
@@ -62,6 +64,7 @@ public final class RemainingProcesses {
         this.marks = Set.of(node, new ProcessMarker("ARK_TAG", tag));
         this.before = Set.copyOf(MarkedProcesses.members(marks));
         this.hadHandler = before.stream().filter(ProcessTable::catchesSigterm).collect(Collectors.toSet());
+        this.wasListening = ProcessTable.listening(hadHandler);
     }
 
     /**
@@ -76,6 +79,7 @@ public final class RemainingProcesses {
         long patience = Math.min(BY_ITSELF.toMillis(), timeLeft.toMillis() / 2);
         List<Long> running = MarkedProcesses.carrying(marks);
         for (long waited = 0; !running.isEmpty() && waited < longest; waited = (Boottime.nanos() - start) / 1_000_000) {
+            stillListening = waited < patience ? wasListening : ProcessTable.listening(wasListening);
             for (long pid : overlooked(running)) {
                 dueMillis.putIfAbsent(pid, waited + patience);
                 if (waited >= dueMillis.get(pid)) {
@@ -112,9 +116,10 @@ public final class RemainingProcesses {
         return overlooked;
     }
 
-    /** A program that gives up its handler has received SIGTERM, and a second one would end it at once. Its children are left to it. */
+    /** A program that gives up its handler or closes its last port has received SIGTERM, and a second one may end it at once. Its children are left to it. */
     private boolean isShuttingDown(long pid, Set<Long> all) {
         return (hadHandler.contains(pid) && !ProcessTable.catchesSigterm(pid))
+                || (wasListening.contains(pid) && !stillListening.contains(pid))
                 || parent(pid, all)
                         .filter(parent -> isShuttingDown(parent, all))
                         .isPresent();

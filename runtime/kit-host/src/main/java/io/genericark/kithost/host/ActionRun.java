@@ -213,7 +213,8 @@ final class ActionRun {
         if (timeout.isPositive() && resources.isSeenOnlyByItsCheck(kit, request)) {
             ActionContext asked = context.forCheck(timeout);
             if (check(catalogue, kit, asked).outcome() == Outcome.FAILED && asked.hasFoundNoService()) {
-                context.warn(failure + ", but quickCheck finds the service stopped. Next: make remove of kit "
+                context.warn(failure + ", but quickCheck finds the service stopped. Next: stop it on "
+                        + resources.node() + " if it runs without answering, and make remove of kit "
                         + request.kit() + " succeed if the service is already stopped");
                 return KitCall.Answer.of(Outcome.OK, "");
             }

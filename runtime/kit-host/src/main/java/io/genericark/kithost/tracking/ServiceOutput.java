@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -21,16 +23,29 @@ import java.util.stream.Collectors;
 final class ServiceOutput {
     private static final int MOST_FILES = 8;
     private static final int LINES_OF_A_FILE = 3;
+    private static final int STANDARD_OUTPUT = 1;
+    private static final int STANDARD_ERROR = 2;
 
     /** The output files, each with what identifies it. */
     private final Map<Path, Object> files = new LinkedHashMap<>();
+
+    private final Set<Path> errorFiles = new HashSet<>();
 
     void add(Path file) {
         identity(file).ifPresent(identity -> add(file, identity));
     }
 
     void addOf(long pid) {
-        ProcessTable.outputFiles(pid).forEach(this::add);
+        ProcessTable.outputFile(pid, STANDARD_OUTPUT).ifPresent(this::add);
+        ProcessTable.outputFile(pid, STANDARD_ERROR).ifPresent(file -> {
+            add(file);
+            errorFiles.add(file);
+        });
+    }
+
+    /** Whether the standard error of a process has any text. */
+    boolean hasErrors() {
+        return errorFiles.stream().anyMatch(file -> !lastLines(file).isEmpty());
     }
 
     private void add(Path file, Object identity) {

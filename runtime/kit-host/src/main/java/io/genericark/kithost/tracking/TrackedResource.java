@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class TrackedResource {
     private static final Logger LOG = LoggerFactory.getLogger(TrackedResource.class);
 
-    /** How long a service may take to come up after the client that has asked for it has ended, as in {@code docker start web &}. */
+    /** How long a service may take to come up after its processes have printed to standard error and ended. Some clients print their progress there. */
     private static final Duration AFTER_A_CLIENT = Duration.ofSeconds(15);
 
     private enum Stop {
@@ -231,9 +231,9 @@ public final class TrackedResource {
                 && (!record.hadSteps() || declared == Check.PROMISED);
     }
 
-    /** Whether the processes of a recent start may have been clients of another program. What a kit spawns is the service itself. */
+    /** Whether the processes of a start may have been clients of another program, as in {@code docker start web &}. What a kit spawns is the service itself. */
     public boolean mayHaveLeftAClient() {
-        return !hasSpawned && sinceProcessesChanged().compareTo(AFTER_A_CLIENT) < 0;
+        return !hasSpawned && (!output.hasErrors() || sinceProcessesChanged().compareTo(AFTER_A_CLIENT) < 0);
     }
 
     private Duration sinceProcessesChanged() {
