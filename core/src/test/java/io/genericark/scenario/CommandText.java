@@ -197,7 +197,8 @@ final class CommandText {
             }
             case "report-strays" -> {
                 var n = living(w);
-                yield new Command.ReportNode(n.node, n.incarnation, List.of(), new TreeSet<>(List.of(tag(w))));
+                yield new Command.ReportNode(
+                        n.node, n.incarnation, List.of(), new TreeSet<>(List.of(tag(w))), new TreeSet<>());
             }
             case "report-preflight" -> {
                 var n = living(w);

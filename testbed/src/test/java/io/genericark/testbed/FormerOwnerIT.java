@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a killed node has left running, on real nodes. A file stands for each unit or record, so no guard can find it. */
 class FormerOwnerIT {
-    private static final List<String> KITS = List.of("declared", "plain", "released", "stubborn", "record");
+    private static final List<String> KITS = List.of("declared", "plain", "released", "stubborn", "record", "alias");
 
     @TempDir
     private Path directory;
@@ -44,6 +44,14 @@ class FormerOwnerIT {
         kit("released", "", "released.$ARK_NODE", "");
         kit("stubborn", "", "stubborn.$ARK_NODE", "exit 1; ");
         kit("record", "checkAfterRemove = true", "record", "");
+        kit("alias", "checkAfterRemove = true", "alias", "");
+        // like a check that connects through a record, it fails while the record leads to the killed node
+        Files.writeString(
+                directory.resolve("scripts/alias/restore"),
+                "#!/bin/sh\necho $ARK_NODE >" + directory.resolve("alias") + "\n");
+        Files.writeString(
+                directory.resolve("scripts/alias/quickCheck"),
+                "#!/bin/sh\ncd " + directory + " && node=$(cat alias) && test ! -e $node.killed\n");
         try (var cluster =
                 new ScriptCluster(directory, "ark.scripts-dir = \"" + directory.resolve("scripts") + "\"\n")) {
             cluster.start();
@@ -62,7 +70,15 @@ class FormerOwnerIT {
                             .hasReleaseSteps());
             assertThat(survivor.ark("status")).doesNotContain("can stop released");
 
+            eventually()
+                    .until(() -> survivor.snapshot()
+                            .state()
+                            .node(B)
+                            .localChecks()
+                            .containsAll(List.of(new Tag("declared"), new Tag("plain"), new Tag("stubborn"))));
+
             cluster.node(A).kill();
+            Files.createFile(directory.resolve("node-a.killed"));
             for (var kit : KITS) {
                 cluster.awaitInService(new Tag(kit), B, List.of(B));
             }
@@ -75,11 +91,14 @@ class FormerOwnerIT {
                     .until(() -> Files.notExists(directory.resolve("declared.node-a"))
                             && Files.notExists(directory.resolve("plain.node-a")));
             Files.delete(directory.resolve("stubborn.node-a"));
+            awaitAnswer(survivor, "status", "alias may still run on its former owner node-a");
+            Files.writeString(directory.resolve("scripts/alias/kit.conf"), "releaseStep = none");
             eventually().until(() -> !survivor.ark("status").contains("ARK3119"));
 
-            assertThat(List.of("declared.node-b", "plain.node-b", "record"))
+            assertThat(List.of("declared.node-b", "plain.node-b", "record", "alias"))
                     .allMatch(file -> Files.exists(directory.resolve(file)));
-            assertThat(cluster.node(A).log().lines()).noneMatch(line -> line.contains("record still runs"));
+            assertThat(cluster.node(A).log().lines())
+                    .noneMatch(line -> line.contains("record still runs") || line.contains("alias still runs"));
         }
     }
 }

@@ -276,16 +276,19 @@ public sealed interface Command {
      * All problems that this node finds on its machine now; an empty list means none.
      *
      * @param strays the resources that run there outside of the cluster
+     * @param localChecks the resources whose check has failed there while they were in service on another node
      */
-    record ReportNode(NodeId node, long incarnation, List<Diagnostic> problems, SortedSet<Tag> strays)
+    record ReportNode(
+            NodeId node, long incarnation, List<Diagnostic> problems, SortedSet<Tag> strays, SortedSet<Tag> localChecks)
             implements Command {
         public ReportNode {
             problems = List.copyOf(problems);
             strays = Collections.unmodifiableSortedSet(new TreeSet<>(strays));
+            localChecks = Collections.unmodifiableSortedSet(new TreeSet<>(localChecks));
         }
 
         public ReportNode(NodeId node, long incarnation, List<Diagnostic> problems) {
-            this(node, incarnation, problems, new TreeSet<>());
+            this(node, incarnation, problems, new TreeSet<>(), new TreeSet<>());
         }
     }
 

@@ -26,6 +26,7 @@ import java.util.TreeSet;
  * @param afterStandby its mode when a standby ends: a maintenance that began before goes on
  * @param drain {@code SAFE} unless it is drained by force
  * @param strays the resources that run there outside of the cluster, as its standby checks have found
+ * @param localChecks the resources whose check has failed there while they were in service on another node, so it tells nodes apart
  */
 @RecordBuilder
 public record ClusterNode(
@@ -43,13 +44,15 @@ public record ClusterNode(
         NodeHealth health,
         NodeMode afterStandby,
         Drain drain,
-        SortedSet<Tag> strays)
+        SortedSet<Tag> strays,
+        SortedSet<Tag> localChecks)
         implements ClusterNodeBuilder.With {
 
     public ClusterNode {
         leftovers = Collections.unmodifiableSortedMap(new TreeMap<>(leftovers));
         problems = List.copyOf(problems);
         strays = Collections.unmodifiableSortedSet(new TreeSet<>(strays));
+        localChecks = Collections.unmodifiableSortedSet(new TreeSet<>(localChecks));
         suspicions = Collections.unmodifiableSortedMap(new TreeMap<>(suspicions));
     }
 
@@ -69,6 +72,7 @@ public record ClusterNode(
                 NodeHealth.NONE,
                 NodeMode.ONLINE,
                 Drain.SAFE,
+                new TreeSet<>(),
                 new TreeSet<>());
     }
 

@@ -130,7 +130,7 @@ public enum Feature {
     /** An owner reports that a kit has nothing to release. */
     RELEASE_DECLARATIONS(9),
 
-    /** Nodes report the resources that run there outside of the cluster, and a failover prefers another node. */
+    /** Nodes report the resources that run there outside of the cluster, and a failover prefers another node. They also report the checks that tell nodes apart. */
     STRAY_RESOURCES(9),
     ;
 

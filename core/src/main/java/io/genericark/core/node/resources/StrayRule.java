@@ -5,13 +5,12 @@ import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.NodeMode;
 
 /**
  * Decides what a node does about a resource that it had started, and that its guard may have left running. A remove on a former owner may
- * delete the route or the record of the new one, so it needs a trusted check that sees only this node. The new owner shows that by asking
- * the check before its start. A node without a lease cannot learn that answer, and relies on a declared check. Pure.
+ * delete the route or the record of the new one, so it needs a trusted check that tells nodes apart: one that has failed on a standby while
+ * the resource was in service. A node without a lease acts at the time of the takeover, so its check must also be declared. Pure.
  */
 public final class StrayRule {
     private StrayRule() {}
@@ -42,6 +41,7 @@ public final class StrayRule {
         var tracking = own.isKnown() ? own.inheriting(theirs) : theirs;
         if (!tracking.mayOutlastRelease()
                 || !tracking.findsLocalCopy(policy)
+                || theirs.hasNothingToRelease()
                 || theirs.whenStopped() == Tracking.Answer.HEALTHY) {
             return Verdict.FORGET;
         }
@@ -49,8 +49,10 @@ public final class StrayRule {
         if (node == null || node.mode() == NodeMode.MAINTENANCE || resource.monitoring() != Monitoring.ON) {
             return Verdict.WAIT;
         }
+        var tellsNodesApart = state.nodes().values().stream()
+                .anyMatch(each -> each.localChecks().contains(tag));
         if (contact == Contact.NONE) {
-            return tracking.isDecided(policy) ? Verdict.REMOVE : Verdict.REPORT;
+            return tellsNodesApart && tracking.isDecided(policy) ? Verdict.REMOVE : Verdict.REPORT;
         }
         var placement = state.placementOf(tag);
         var last = state.lastOwners().get(tag);
@@ -61,9 +63,6 @@ public final class StrayRule {
         } else if (last == null || !last.node().equals(placement.owner())) {
             return Verdict.WAIT;
         }
-        // an owner of version 0.5.0 does not ask at a takeover, and reports the answer from before its first start
-        return state.has(Feature.RELEASE_DECLARATIONS) && theirs.whenStopped() == Tracking.Answer.FAILED
-                ? Verdict.REMOVE
-                : Verdict.REPORT;
+        return tellsNodesApart ? Verdict.REMOVE : Verdict.REPORT;
     }
 }

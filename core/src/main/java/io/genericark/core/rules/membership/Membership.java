@@ -311,10 +311,16 @@ public final class Membership {
         if (node.incarnation() != c.incarnation()) {
             throw RejectedException.stale("incarnation {} of {} is over", c.incarnation(), c.node());
         }
-        if (node.problems().equals(c.problems()) && node.strays().equals(c.strays())) {
+        if (node.problems().equals(c.problems())
+                && node.strays().equals(c.strays())
+                && node.localChecks().equals(c.localChecks())) {
             throw RejectedException.stale("{} has reported that already", c.node());
         }
-        tx.node(node.with().problems(c.problems()).strays(c.strays()).build());
+        tx.node(node.with()
+                .problems(c.problems())
+                .strays(c.strays())
+                .localChecks(c.localChecks())
+                .build());
         for (var problem : withoutNotes(tx, c.problems())) {
             if (node.problems().stream().noneMatch(problem::isAbout)) {
                 var severity = problem.severity() == Severity.ERROR ? Severity.ERROR : Severity.WARNING;

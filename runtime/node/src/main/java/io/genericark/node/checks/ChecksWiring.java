@@ -45,6 +45,9 @@ public record ChecksWiring(ReadinessScheduler readiness, ResourceProbes probes) 
         var settings = node.settings();
         var port = new NodeCheckPort(node, kitHosts);
         monitorStandbys(node, port);
+        var local = new LocalChecks(self, port, kitHosts::mayRunHere, node.clocks()::bootNanos);
+        node.every(LocalChecks.TICK, "local checks", local::tick);
+        node.problems().askLocalChecks(local::tags);
         var unknown = new UnknownChecks(self, node.clocks()::bootNanos);
         node.problems().ask(() -> unknown.problems(node.state()));
         var data = new DataMonitor(self, port);

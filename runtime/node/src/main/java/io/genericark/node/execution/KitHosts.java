@@ -508,6 +508,11 @@ public final class KitHosts implements FencingAttempts.Host {
         return sender.inspect(state, new Inspection(tag, id, kit, action, parameters, timeoutMillis));
     }
 
+    /** Whether this node has started the resource, and has not seen it stop. */
+    public boolean mayRunHere(Tag tag) {
+        return started.get(tag) != null;
+    }
+
     /** Checks or removes what this node no longer owns. That needs no lease, and an order of the core that comes later also runs later. */
     synchronized CompletableFuture<FromHost.Finished> onStray(
             StartedResources.Started stray, Action action, long timeoutMillis) {

@@ -90,7 +90,7 @@ final class StartedResources {
         }
     }
 
-    private synchronized @Nullable Started get(Tag tag) {
+    synchronized @Nullable Started get(Tag tag) {
         return started.get(tag);
     }
 

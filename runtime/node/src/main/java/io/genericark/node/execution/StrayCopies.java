@@ -58,9 +58,6 @@ final class StrayCopies {
         private boolean mayRun;
         private int removes;
 
-        /** The new owner has given no answer that allows a remove. The end of an upgrade or of the lease does not change that. */
-        private boolean isOnlyReported;
-
         Search(long now) {
             sinceNanos = now;
             dueNanos = now;
@@ -105,10 +102,6 @@ final class StrayCopies {
         var search = searches.computeIfAbsent(copy.tag(), _ -> new Search(now));
         var isEarly = contact == Contact.NONE && now - search.sinceNanos < WAIT_FOR_LEASE.toNanos();
         var verdict = isEarly ? Verdict.WAIT : StrayRule.decide(state, self, contact, resource, copy.tracking());
-        search.isOnlyReported |= verdict == Verdict.REPORT && contact == Contact.LEASE;
-        if (search.isOnlyReported && verdict == Verdict.REMOVE) {
-            verdict = Verdict.REPORT;
-        }
         var answer = search.answer;
         if (verdict == Verdict.FORGET) {
             started.forget(copy.tag());
@@ -153,16 +146,15 @@ final class StrayCopies {
 
     private Diagnostic problem(Search search, Tag tag, Verdict verdict) {
         var why = Message.of("{} had started it, and its guard could not stop it", self);
+        var next = Message.of("stop it on {}, and give its kit a release step", self);
         if (verdict == Verdict.REPORT) {
             why = Message.of("{}; ark does not remove it, because its check may see the new owner", why);
+            next = Message.of("if it is a record or a route, give its kit releaseStep = none; otherwise {}", next);
         } else if (search.removes > 0) {
             why = search.removes == 1
                     ? Message.of("{}; ark is removing it", why)
                     : Message.of("{}; its remove has not stopped it", why);
         }
-        return Diagnostic.error(
-                Message.of(MessageId.RUNS_ON_FORMER_OWNER, tag, self),
-                why,
-                Message.of("stop it on {}, and give its kit a release step", self));
+        return Diagnostic.error(Message.of(MessageId.RUNS_ON_FORMER_OWNER, tag, self), why, next);
     }
 }

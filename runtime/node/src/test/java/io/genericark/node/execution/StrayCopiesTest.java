@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.SortedMaps;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
@@ -19,6 +20,7 @@ import io.genericark.core.resource.DesiredState;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
+import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeRole;
@@ -34,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,7 @@ class StrayCopiesTest {
     void aRemoveNeedsATrustedCheckThatSeesThisNode(
             Processes processes, Check check, Answer whenStopped, Contact contact, boolean isProblem, int removes) {
         seen = new Observation(processes, false, check, whenStopped);
+        aStandbyHasSeenTheCheckFail();
         start();
         started.released();
 
@@ -123,26 +127,58 @@ class StrayCopiesTest {
         return new Tracking(Tracking.Processes.NONE, false, Tracking.Check.DECLARED_ON, whenStopped);
     }
 
+    private void aStandbyHasSeenTheCheckFail() {
+        var standby = ClusterNode.configured(B, NodeRole.VOTER).withLocalChecks(new TreeSet<>(List.of(SHOP)));
+        state = state.withNodes(SortedMaps.with(state.nodes(), B, standby));
+    }
+
+    /** A check that connects through a record fails at the takeover, too, because the record still leads to the dead node. */
     @ParameterizedTest
     @CsvSource(textBlock = """
-            9, b, FAILED,     true,  3
-            9, b, HEALTHY,    false, 0
-            9, b, UNANSWERED, true,  0
-            9, b, NOT_ASKED,  true,  0
-            9, c, FAILED,     false, 0
-            8, b, FAILED,     true,  0
+            true,  b, FAILED,     true,  3
+            true,  b, UNANSWERED, true,  3
+            true,  b, HEALTHY,    false, 0
+            true,  c, FAILED,     false, 0
+            false, b, FAILED,     true,  0
+            false, b, UNANSWERED, true,  0
+            false, b, NOT_ASKED,  true,  0
+            false, b, HEALTHY,    false, 0
             """)
-    void aNodeThatReturnsRemovesOnlyIfTheCheckHasFailedOnTheNewOwner(
-            int level, String lastOwner, Tracking.Answer answer, boolean isProblem, int removes) {
+    void aNodeThatReturnsRemovesOnlyIfTheCheckTellsNodesApart(
+            boolean isLocal, String lastOwner, Tracking.Answer answer, boolean isProblem, int removes) {
         start();
         started.released();
         placeOnB(new LastOwner(new NodeId(lastOwner), LastOwner.Ending.NOT_YET, 0, declared(answer)), Placement.NONE);
-        state = state.withFormatLevel(level);
-        problemsAfter(20, Contact.LEASE);
         state = state.withFormatLevel(9);
+        if (isLocal) {
+            aStandbyHasSeenTheCheckFail();
+        }
 
-        assertThat(problemsAfter(40, Contact.LEASE)).hasSize(isProblem ? 1 : 0);
+        assertThat(problemsAfter(60, Contact.LEASE)).hasSize(isProblem ? 1 : 0);
         assertThat(calls).filteredOn(Action.REMOVE::equals).hasSize(removes);
+    }
+
+    @Test
+    void aNodeWithoutALeaseOnlyReportsWhatADeclaredCheckMaySeeOnAnotherNode() {
+        start();
+        started.released();
+
+        assertThat(problemsAfter(60, Contact.NONE)).hasSize(1);
+        assertThat(calls).containsOnly(Action.PROBE);
+    }
+
+    @Test
+    void theReportEndsWhenTheKitDeclaresThatItLeavesNothingOnItsNode() {
+        start();
+        started.released();
+        placeOnB(new LastOwner(B, LastOwner.Ending.NOT_YET, 0, declared(Tracking.Answer.FAILED)), Placement.NONE);
+        assertThat(problemsAfter(20, Contact.LEASE)).hasSize(1);
+
+        var record =
+                new Tracking(Tracking.Processes.NONE, false, Tracking.Check.DECLARED_ON, Tracking.Answer.FAILED, true);
+        placeOnB(new LastOwner(B, LastOwner.Ending.NOT_YET, 0, record), Placement.NONE);
+
+        assertThat(problemsAfter(20, Contact.LEASE)).isEmpty();
     }
 
     @ParameterizedTest
