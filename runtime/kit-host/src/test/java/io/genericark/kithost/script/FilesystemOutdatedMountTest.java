@@ -77,6 +77,17 @@ class FilesystemOutdatedMountTest extends FilesystemFixture {
         }
     }
 
+    /** The node's own probe waits only five seconds, which a busy target may miss. */
+    @Test
+    void thePreparationOfAMoveRefusesIt() throws Exception {
+        KitFiles target = asStandby(data).told(Map.of("ARK_MOVE_SIDE", "target"));
+        succeeds(target, "prepareMove");
+
+        mountByHand(disk, directory);
+
+        fails(target, "prepareMove", "may be outdated", RESET);
+    }
+
     @Test
     void aReadOnlyMountIsOutdatedButSafeToUnmount() throws Exception {
         machine.run("mkdir \"$2\"; mount -o ro \"$1\" \"$2\"", disk, directory);
