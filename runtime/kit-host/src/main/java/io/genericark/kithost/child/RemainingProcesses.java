@@ -56,6 +56,7 @@ public final class RemainingProcesses {
     private final Set<Long> hadHandler;
     private final Set<Long> wasListening;
     private Set<Long> stillListening = Set.of();
+    private final Wrappers wrappers;
     private final Map<Long, Long> dueMillis = new HashMap<>();
     private final Map<Long, String> signalled = new LinkedHashMap<>();
 
@@ -64,6 +65,7 @@ public final class RemainingProcesses {
         this.marks = Set.of(node, new ProcessMarker("ARK_TAG", tag));
         this.before = Set.copyOf(MarkedProcesses.members(marks));
         this.hadHandler = before.stream().filter(ProcessTable::catchesSigterm).collect(Collectors.toSet());
+        this.wrappers = new Wrappers(children(before));
         this.wasListening = ProcessTable.listening(hadHandler);
     }
 
@@ -80,9 +82,10 @@ public final class RemainingProcesses {
         List<Long> running = MarkedProcesses.carrying(marks);
         for (long waited = 0; !running.isEmpty() && waited < longest; waited = (Boottime.nanos() - start) / 1_000_000) {
             stillListening = waited < patience ? wasListening : ProcessTable.listening(wasListening);
+            wrappers.observe(children(Set.copyOf(running)));
             for (long pid : overlooked(running)) {
                 dueMillis.putIfAbsent(pid, waited + patience);
-                if (waited >= dueMillis.get(pid)) {
+                if (waited >= dueMillis.get(pid) && (waited >= longest / 2 || !isFinishing(pid, running))) {
                     terminate(pid);
                 }
             }
@@ -123,6 +126,23 @@ public final class RemainingProcesses {
                 || parent(pid, all)
                         .filter(parent -> isShuttingDown(parent, all))
                         .isPresent();
+    }
+
+    /** A process without a handler saves nothing at SIGTERM, so it loses nothing by getting it late. */
+    private boolean isFinishing(long pid, List<Long> running) {
+        Set<Long> all = Set.copyOf(running);
+        return !hadHandler.contains(pid) && wrappers.isFinishing(pid, child -> isShuttingDown(child, all));
+    }
+
+    private static List<Wrappers.Child> children(Set<Long> all) {
+        List<Wrappers.Child> children = new ArrayList<>();
+        for (long pid : Platform.isWindows() ? Set.<Long>of() : all) {
+            parent(pid, all)
+                    .flatMap(parent ->
+                            ProcessTable.read(pid).map(entry -> new Wrappers.Child(pid, parent, entry.command())))
+                    .ifPresent(children::add);
+        }
+        return children;
     }
 
     /** Whether it is a login program whose command still runs. It ends by itself when that command does. */
