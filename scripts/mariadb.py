@@ -11,7 +11,8 @@ This file has the parameters and the actions. To adapt the kit, copy it together
   ark_mariadb/rebuild.py       new copies
   ark_mariadb/transfer.py        how mariadb-backup gets from the primary to a replica
   ark_mariadb/replicated.py    the policy replication: the position of a copy
-  ark_mariadb/terms.py           the table of terms
+  ark_mariadb/terms.py           the primaries that have written the data
+  ark_mariadb/slave_pos.py       what a replica has applied, after a dump was restored
   ark_mariadb/relay_log.py       what a replica has received and not applied
   ark_mariadb/divergence.py      what a replica has logged by itself
   ark_mariadb/replica.py         following the primary

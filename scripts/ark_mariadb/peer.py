@@ -186,7 +186,11 @@ class Peer(Server):
         seen = {node: self.status_of(node) for node in self.others}
         return {node: its for node, its in seen.items() if its and its.replicates(self.server_id())}
 
-    def replicate_from(self, node: str, its: Status, acknowledge: str = 'ON', skip: str = '') -> None:
+    def replicate_from(self, node: str, its: Status) -> None:
+        self.point_at(node, its)
+        self.change(f'replicate from {node}', 'start slave')
+
+    def point_at(self, node: str, its: Status, acknowledge: str = 'ON', skip: str = '') -> None:
         """Replication must be stopped. This discards the relay log. `skip` is the position of that node in the local domains."""
         address, port = self.members[node]
         start = ','.join(filter(None, [replicated_part(self.status().position), skip]))
@@ -196,8 +200,7 @@ class Peer(Server):
             set global {COMPLETE} = OFF, global rpl_semi_sync_slave_enabled = {acknowledge}, global rpl_semi_sync_master_enabled = OFF;
             set global gtid_strict_mode = OFF; set global gtid_slave_pos = {quoted(start)}; set global gtid_strict_mode = ON;
             change master to master_host = {quoted(address)}, master_port = {port}, master_use_gtid = slave_pos, master_ssl = {int(its.fields['tls'])},
-              master_user = {quoted(self.peer_user)}, master_password = {quoted(self.peer_password)}, master_connect_retry = 1;
-            start slave''')
+              master_user = {quoted(self.peer_user)}, master_password = {quoted(self.peer_password)}, master_connect_retry = 1''')
 
     def empty_staging(self) -> Server:
         new = self.staging()

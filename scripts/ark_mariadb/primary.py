@@ -6,12 +6,12 @@ from ark_database.common import health, healthy
 from ark_mariadb import transfer
 from ark_mariadb.divergence import Divergence
 from ark_mariadb.gtid import transactions
-from ark_mariadb.peer import REPLICATOR, WAITING, WAIT_FOR_EVER, Status
+from ark_mariadb.peer import CLIENTS, REPLICATOR, WAITING, WAIT_FOR_EVER, Status
 from ark_mariadb.replicated import Replicated
 from ark_mariadb.senders import Senders
-from ark_mariadb.server import NO_SUCH_QUERY, NO_SUCH_TABLE, quoted
+from ark_mariadb.server import NO_SUCH_QUERY, NO_SUCH_TABLE
 from ark_mariadb.settings import pending_restart
-from ark_mariadb.terms import CREATE_TERMS, TERMS, Term
+from ark_mariadb.terms import CREATE_TERMS, LAST_TERM, TERMS, Term, replace_rows
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
@@ -21,6 +21,9 @@ CAUGHT_UP_TRANSACTIONS = 1000
 
 IDLE_EVENT = """select concat(event_schema, '.', event_name) as event from information_schema.events
   where status = 'SLAVESIDE_DISABLED' or status = 'ENABLED' and @@event_scheduler <> 'ON' limit 1"""
+
+# A session that may be between the statements with which a dump drops, creates and fills a system table.
+RESTORING = f"select id {CLIENTS} and db = 'mysql' and (command <> 'Sleep' or time < 10)"
 
 
 class Primary(Replicated):
@@ -44,7 +47,9 @@ class Primary(Replicated):
             raise self.ctx.KitError('DENIED', f'{self.data} holds no MariaDB data. Is its disk mounted?')
         self.require_room()
         self.run()
-        Divergence(self).refuse()
+        divergence = Divergence(self)
+        if why := divergence.find():
+            raise self.ctx.KitError('BROKEN', f'{why}. Next, to promote it as it is: rm {divergence.diverged_file}')
         mine, floor = self.applied_position(), self.cluster.floor
         if floor and (mine['identity'] != floor.identity or mine['epoch'] < floor.epoch or mine['offset'] < floor.offset):
             raise self.ctx.KitError('DENIED', f'{self.data} has changed since it was chosen, and lacks acknowledged writes')
@@ -63,15 +68,32 @@ class Primary(Replicated):
         self.change('accept writes', 'set global read_only = OFF')
 
     def record_term(self) -> Term:
-        last = self.last_term()
+        position = self.status().position
+        terms = self.history(position)
+        last = terms[-1]
         if not last.number or last.term != self.cluster.term:
-            if self.ask(f'select 1 from {TERMS} limit 0').code == NO_SUCH_TABLE:
-                self.change(f'create {TERMS}', CREATE_TERMS)
-            self.change('record the term', f'insert into {TERMS} values ({last.number + 1}, {self.cluster.term},'
-                                           f' {quoted(last.identity)}, {quoted(self.status().position)})')
-            last = self.last_term()
-        self.write(self.term_file, str(last))
-        return last
+            terms.append(Term(str(last.number + 1), str(self.cluster.term), last.identity, position))
+            self.change('record the term', ('' if self.has_table() else f'{CREATE_TERMS}; ') + replace_rows(terms[1:]))
+        self.keep_terms(terms[1:])
+        self.write(self.term_file, str(terms[-1]))
+        return terms[-1]
+
+    def repair_table(self, own: Term) -> None:
+        """After a dump was restored. It gives up soon, because its commit may wait for a replica; the next call tries again."""
+        if not self.ctx.exists(self.terms_file):
+            self.keep_terms(self.noted_terms())
+        found = self.ask(f'set lock_wait_timeout = 1; {LAST_TERM}', 2000)
+        if found.rows:
+            is_due = not own.is_same(Term(*found.rows[0]))
+        else:
+            is_due = (found.ok or found.code == NO_SUCH_TABLE) and not self.ask(RESTORING).rows
+        if is_due:
+            sql = ('' if found.ok else f'{CREATE_TERMS}; ') + replace_rows(self.noted_terms())
+            self.ctx.log.info(f'repairing {TERMS}, which a client has changed')
+            self.ctx.gate()
+            answer = self.ask(f'set lock_wait_timeout = 1, innodb_lock_wait_timeout = 1; {sql}', 2000)
+            if not answer.ok:
+                self.ctx.log.warn(f'cannot repair {TERMS} yet: {answer.error}')
 
     def wait_for_replicas(self) -> None:
         self.change('make commits wait for a replica', f'''{WAIT_FOR_EVER};
@@ -136,13 +158,15 @@ class Primary(Replicated):
         if self.refusal():
             raise self.ctx.KitError('DENIED', self.refusal())
         if mine.fields['admits'] != '1' or (len(set(senders.nodes)) < len(self.others) and self.is_blocked()):
-            self.admit_peers()
+            self.readmit_peers()
         own = self.own_term()
         if not own or own.term != self.cluster.term:  # the policy was set while it ran
             if mine.fields['stalled'] != '0':
                 raise self.ctx.KitError('TRANSIENT', 'commits wait for a replica, so the term cannot be recorded yet')
             self.begin()
             own = self.record_term()
+        elif mine.fields['stalled'] == '0':
+            self.repair_table(own)
         if mine.fields['requests'] != '0':
             transfer.serve(self)
         replicas = self.replicas()

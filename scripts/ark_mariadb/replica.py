@@ -7,8 +7,9 @@ from ark_mariadb.gtid import local_part, replicated_part, transactions
 from ark_mariadb.peer import Status
 from ark_mariadb.relay_log import RelayLog
 from ark_mariadb.replicated import Replicated
+from ark_mariadb.server import NO_SUCH_TABLE
 from ark_mariadb.settings import pending_restart
-from ark_mariadb.terms import LAST_TERM, TERMS, Term
+from ark_mariadb.terms import ALL_TERMS, TERMS, Term, fork_of
 
 # Saves the transactions after the position $2 from the binary logs $4 in $1 to the directory $3, and prints their number.
 # Crash recovery undoes only the last few, so two files are enough. A log that cannot be read is copied.
@@ -40,7 +41,9 @@ class Replica(Replicated):
                 self.ctx.warn(warning)
             return
         from ark_mariadb.rebuild import Rebuild
-        Rebuild(self, primary, self.primary_status(primary)).run()
+        its, terms = self.primary_status(primary), self.terms_of(primary)
+        Rebuild(self, primary, its).run()
+        self.keep_terms(terms)
         try:
             self.join(primary, acknowledges)
         except self.ctx.KitError as error:  # a failure would repeat the rebuild, and that would delete the replaced data
@@ -52,24 +55,30 @@ class Replica(Replicated):
             self.note_received(mine)
             Divergence(self).refuse()
             if self.is_blocked():
-                self.admit_peers()
+                self.readmit_peers()
         else:
-            its = self.prepare(primary)
-            self.admit_peers()
+            its, terms = self.prepare(primary)
+            self.readmit_peers()
             self.delete(self.source_file)
             if self.noted_position()[0] != self.cluster.term:  # this primary has all that counts
                 self.delete(self.received_file)
             self.change('sync the relay log', 'set global sync_relay_log = 1, global sync_relay_log_info = 1')
-            self.replicate_from(primary, its, 'ON' if acknowledges else 'OFF', skip=local_part(its.position))
+            self.point_at(primary, its, 'ON' if acknowledges else 'OFF', skip=local_part(its.position))
+            self.keep_terms(terms)  # when the relay log of another primary is gone, and before this one's arrives
+            self.change(f'replicate from {primary}', 'start slave')
         self.await_connection(primary)
-        if not self.ctx.exists(self.source_file):
+        if not self.ctx.exists(self.source_file) or not self.is_current(self.kept_terms()):
             self.note_source(primary)
 
     def note_source(self, primary: str) -> None:
         """A primary that got the policy while it ran may not have recorded its term yet; the next call tries again."""
-        rows = self.ask_node(primary, LAST_TERM).rows
-        if rows and Term(*rows[0]).term == self.cluster.term:
-            self.write(self.source_file, str(Term(*rows[0])))
+        terms = self.terms_of(primary)
+        if not self.is_current(terms):
+            return
+        if not self.is_current(self.kept_terms()):  # neither file is written twice, because slave_pos.py goes by their age
+            self.keep_terms(terms)
+        if not self.ctx.exists(self.source_file):
+            self.write(self.source_file, str(terms[-1]))
 
     def note_received(self, mine: Status) -> None:
         received = transactions(mine.received)
@@ -110,19 +119,28 @@ class Replica(Replicated):
             raise self.unreachable(primary, self.silent.get(primary, 'it is read-only'))
         return its
 
-    def term_on(self, primary: str, number: int) -> Term | None:
-        answer = self.ask_node(primary, f'select number, term, identity, position from {TERMS} where number = {number}')
-        if not answer.ok:
+    def is_current(self, terms: list[Term]) -> bool:
+        floor = self.cluster.floor
+        return bool(terms) and terms[-1].term == self.cluster.term and (not floor or terms[-1].identity == floor.identity)
+
+    def terms_of(self, primary: str) -> list[Term]:
+        """A copy that has followed this primary before needs no table."""
+        kept, source = self.kept_terms(), self.read_term(self.source_file)
+        if self.is_current(kept):
+            return kept
+        if source and self.is_current([source]) and self.alive():
+            return self.noted_terms()
+        answer = self.ask_node(primary, ALL_TERMS)
+        if not answer.ok and answer.code != NO_SUCH_TABLE:
             raise self.unreachable(primary, answer.error)
-        return Term(*answer.rows[0]) if answer.rows else None
+        terms = [Term(*row) for row in answer.rows]
+        if self.cluster.floor and not self.is_current(terms):
+            raise self.ctx.KitError('TRANSIENT', f'{TERMS} on {primary} lacks the present term, as after the restore of a dump.'
+                                                 f' Next: wait for {primary} to repair it; if its ark is older than 0.6.0, upgrade it')
+        return terms
 
-    def fork(self, primary: str, term: Term) -> str:
-        """The position at which the next primary took over from that of this term; empty if none has."""
-        successor = self.term_on(primary, term.number + 1)
-        return successor.start if successor else ''
-
-    def prepare(self, primary: str) -> Status:
-        """Leaves a running server that does not replicate, and has nothing that the primary lacks. Returns the primary's status."""
+    def prepare(self, primary: str) -> tuple[Status, list[Term]]:
+        """Leaves a running server that does not replicate, and has nothing that the primary lacks. Returns the primary's status and terms."""
         own = self.own_term()
         if own and self.may_accept_writes():
             self.stop_primary()
@@ -139,21 +157,22 @@ class Replica(Replicated):
             RelayLog(self).apply(urgent=False)
         else:  # the floor covers what it has acknowledged to an earlier primary
             self.change('stop replication', 'stop slave')
-        mine, term, its, floor = self.status(), self.last_term(), self.primary_status(primary), self.cluster.floor
+        mine, its, terms, floor = self.status(), self.primary_status(primary), self.terms_of(primary), self.cluster.floor
+        term = self.last_term(mine.position)
         if not transactions(mine.position) or (term.number and floor and term.identity != floor.identity):
             raise self.rebuild_needed(f'{self.data} holds another database')
-        fork = self.fork(primary, term) if term.number else ''
+        fork = fork_of(terms, term) if term.number else ''
         # A primary that was restored from a backup uses the same GTIDs for other transactions, but in another term.
-        has_term = not term.number or str(self.term_on(primary, term.number)) == str(term)
+        has_term = not term.number or any(str(each) == str(term) for each in terms)
         if not has_term or not its.has(mine.position) or (fork and transactions(mine.position) > transactions(fork)):
             raise self.rebuild_needed(f'this copy has transactions that {primary} lacks: it is at {replicated_part(mine.position)}, and'
                                       f' {primary} went on from {replicated_part(fork or its.position)}')
         Divergence(self).refuse(its)
-        return its
+        return its, terms
 
     def roll_back(self, primary: str, own: Term) -> None:
         """Starts a former primary so that crash recovery undoes its unfinished commits. The new primary has the acknowledged ones."""
-        fork, kept = self.fork(primary, own), f'{self.own}/discarded-{own.term}'
+        fork, kept = fork_of(self.terms_of(primary), own), f'{self.own}/discarded-{own.term}'
         if not fork:
             return
         self.ctx.gate()

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from ark_mariadb import slave_pos
 from ark_mariadb.gtid import LARGEST_ID, latest, transactions
 from ark_mariadb.peer import REPLICATOR, STATUS, WAITING, WAIT_FOR_EVER, Peer, Status, kill_sessions
 from ark_mariadb.relay_log import RelayLog
 from ark_mariadb.server import HUNG_MILLIS, LOCK_WAIT_TIMEOUT, NO_SUCH_TABLE, USER_IS_BLOCKED, Answer, quoted
-from ark_mariadb.terms import LAST_TERM, TERMS, Term
+from ark_mariadb.terms import ALL_TERMS, TERMS, Term, ending_with, reached
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
@@ -16,6 +17,12 @@ if TYPE_CHECKING:
 REPLICATOR_RIGHTS = 'select, show databases, show view, trigger, event, reload, binlog monitor, replication slave, slave monitor'
 GRANT = f'grant {REPLICATOR_RIGHTS} on *.* to {REPLICATOR}'
 SENDING = "from information_schema.processlist where command = 'Binlog Dump'"
+
+# Whether a dump has replaced the table of accounts since the server started, and any system table in the last ten seconds.
+SYSTEM_TABLES = "from information_schema.tables where table_schema = 'mysql' and engine = 'Aria'"
+REPLACING_TABLES = f"""exists (select 1 {SYSTEM_TABLES} and create_time > now() - interval 10 second)
+  and exists (select 1 {SYSTEM_TABLES} and table_name = 'global_priv' and create_time > now() - interval
+    (select variable_value from information_schema.global_status where variable_name = 'UPTIME') - 1 second)"""
 
 # Prints the highest GTIDs in the logs in the directory $1 that follow as arguments. A second line says "whole" if the last
 # of them ends with an InnoDB commit. A crash or a full disk may have cut off a file's last event.
@@ -43,7 +50,7 @@ done 3>&1 | awk -F '\t' '
 
 
 class Replicated(Peer):
-    """One resource for all servers. A copy's position is the last term in its data and the number of its transactions.
+    """One resource for all servers. A copy's position is the last term that it has reached and the number of its transactions.
 
     What MariaDB's semi-synchronous replication leaves to this class:
 
@@ -64,7 +71,6 @@ class Replicated(Peer):
         self.cluster = cluster
         self.peer_user = REPLICATOR
         self.peer_password = f'{cluster.secret}-{cluster.term}'
-        self.source_file = f'{self.data}/ark-source'  # the row of TERMS of the primary that fills the relay log
         self.received_file = f'{self.data}/ark-received'  # the epoch and offset of commits that were only in the relay log
 
     def local_domain(self) -> int:
@@ -100,17 +106,25 @@ class Replicated(Peer):
             self.ctx.gate()
             self.kill(f'it did not answer for {HUNG_MILLIS // 1000} s')
         self.start([*self.options(), *options], shared=True)
+        slave_pos.correct(self)
 
     def admit_peers(self) -> None:
         """Each server sets the password by itself, so that a replica that lags can be asked, too.
 
         All versions of the kit must derive the same password, which a policy may refuse as one without capitals or as a reused one.
-        So the account is written as a row. That also unlocks it.
+        So the account is written as a row. That also unlocks it. If a dump has taken the kit's own account, the flush would lock it out.
         """
         self.change(f'set up the account {REPLICATOR}', f'''set sql_log_bin = 0;
             replace into mysql.global_priv values ('%', '{REPLICATOR}', json_object('plugin', 'mysql_native_password',
               'authentication_string', password({quoted(self.peer_password)}), 'access', 0, 'password_lifetime', 0));
+            insert into mysql.global_priv select 'localhost', {quoted(self.user)}, json_object('plugin', 'unix_socket', 'access', ~0)
+              from dual where not exists (select 1 from mysql.global_priv where user = {quoted(self.user)});
             flush privileges; {GRANT}''')
+
+    def readmit_peers(self) -> None:
+        """Not in the middle of a restore. The dump's row would be refused as a duplicate, and the flush would load half of the privileges."""
+        if self.ask(f'select 1 from mysql.global_priv where not ({REPLACING_TABLES}) limit 1').rows:
+            self.admit_peers()
 
     def is_blocked(self) -> bool:
         """By max_password_errors: a peer in another term has tried its password."""
@@ -118,23 +132,53 @@ class Replicated(Peer):
         return self.client(login, 'do 0', 2000, self.password()).code == USER_IS_BLOCKED
 
     def try_promotion(self) -> Answer | None:
-        """Runs a promotion's kinds of statements so that they change nothing. None unless this is a replica with a term that follows."""
+        """Runs a promotion's kinds of statements so that they change nothing. None unless this is a replica that follows."""
         answer = self.ask(self.status_query()) if self.alive() else None
-        if not answer or answer.fields.get('admits') != '1' or not Status(answer.fields).source or not self.last_term().number:
+        if not answer or answer.fields.get('admits') != '1' or not Status(answer.fields).source:
             return None
+        term = f"start transaction; insert into {TERMS} values (-1, 0, '', ''); rollback" if self.has_table() else ''
         return self.ask(f'''set sql_log_bin = 0, lock_wait_timeout = 1, innodb_lock_wait_timeout = 1; {WAIT_FOR_EVER};
-            delete from mysql.global_priv where false; {GRANT};
-            start transaction; insert into {TERMS} values (-1, 0, '', ''); rollback''')
+            delete from mysql.global_priv where false; {GRANT}; {term}''')
 
-    def last_term(self) -> Term:
-        answer = self.ask(LAST_TERM)
-        if answer.rows:
-            return Term(*answer.rows[0])
+    def has_table(self) -> bool:
+        return self.ask(f'select 1 from {TERMS} limit 0').code != NO_SUCH_TABLE
+
+    def kept_terms(self) -> list[Term]:
+        return [Term(*line.split()) for line in self.read(self.terms_file).splitlines()]
+
+    def keep_terms(self, terms: list[Term]) -> None:
+        self.write(self.terms_file, ''.join(f'{term}\n' for term in terms))
+
+    def terms_in_table(self) -> list[Term]:
+        answer = self.ask(ALL_TERMS)
         if not answer.ok and answer.code != NO_SUCH_TABLE:
             raise self.ctx.KitError('BROKEN', f'cannot read {TERMS}: {answer.error}. Next: read {self.log}')
-        if not self.ctx.exists(self.identity_file):
+        return [Term(*row) for row in answer.rows]
+
+    def noted_terms(self) -> list[Term]:
+        """Those that the files tell. Empty if only the table does, as in a backup. Up to 0.5.0, the kit noted only the last term."""
+        kept, own = self.kept_terms(), self.own_term()
+        last = own or self.read_term(self.source_file)
+        if last and (not kept or kept[-1].term < last.term):
+            return ending_with(self.terms_in_table(), last)
+        if not kept or own or kept[-1].term >= self.cluster.term:
+            return kept
+        # A replica that has missed an election may have reconnected by itself, and got later terms through its former primary.
+        table = self.terms_in_table()
+        is_outdated = table and table[-1].identity == kept[-1].identity and kept[-1].term < table[-1].term <= self.cluster.term
+        return [] if is_outdated else kept
+
+    def history(self, position: str) -> list[Term]:
+        """The terms that lead to this copy's position, after number 0."""
+        noted = self.noted_terms()
+        terms = noted or self.terms_in_table()
+        if not terms and not self.ctx.exists(self.identity_file):
             self.write(self.identity_file, self.ctx.read_file('/proc/sys/kernel/random/uuid') or '')
-        return Term('0', '0', self.read(self.identity_file).strip())
+        identity = terms[-1].identity if terms else self.read(self.identity_file).strip()
+        return [Term('0', '0', identity), *(reached(noted, position) if noted else terms)]
+
+    def last_term(self, position: str) -> Term:
+        return self.history(position)[-1]
 
     def own_term(self) -> Term | None:
         """Of a primary, or of a former primary that has not been a replica since."""
@@ -221,7 +265,7 @@ class Replicated(Peer):
     def applied_position(self) -> CopyPosition:
         """Stops receiving, and applies everything at once."""
         applied = RelayLog(self).apply(urgent=True).applied
-        return self.last_term().at(applied)
+        return self.last_term(applied).at(applied)
 
     def log_files(self, log: str) -> list[str]:
         files = self.logs(log)

@@ -83,6 +83,8 @@ class Server(DataDirectory):
         self.defaults = f'--defaults-file={self.config}'
         self.options_file = f'{self.own}/options'  # what the option file said at the last start
         self.identity_file = f'{self.data}/ark-identity'  # names the data until a primary has written its term
+        self.terms_file = f'{self.data}/ark-terms'  # the rows of TERMS up to that of the primary which it is, or has last followed
+        self.source_file = f'{self.data}/ark-source'  # the row of TERMS of the primary that fills the relay log
         self.term_file = f'{self.data}/ark-term'  # the last row of TERMS, from a promotion until the server is a replica again
 
     def error_of(self, result: ExecResult) -> str:
@@ -217,7 +219,8 @@ class Server(DataDirectory):
             return answer.fields, None
         if answer.timed_out:
             return {}, health('unanswered', answer.error)
-        return {}, health('unknown' if answer.code in BUSY + ACCESS_DENIED else 'failed', answer.error)
+        # A dump that is being restored drops each system table for a moment.
+        return {}, health('unknown' if answer.code in (*BUSY, *ACCESS_DENIED, NO_SUCH_TABLE) else 'failed', answer.error)
 
     def preflight(self) -> list[Finding]:
         install = 'install the server package of MariaDB'

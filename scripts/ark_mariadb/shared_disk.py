@@ -26,7 +26,7 @@ class SharedDisk(Server):
         self.start([f"--port={self.ctx.param('port')}"], shared=False)
         if self.ctx.exists(self.replicated):  # its writes are no longer logged, so it becomes another database than its replicas
             self.change('end replication', f'set global rpl_semi_sync_master_enabled = OFF; drop table if exists {TERMS}')
-            self.delete(self.identity_file)
+            self.delete(self.identity_file, self.terms_file, self.source_file)
             self.delete(self.replicated)
 
     def remove(self) -> None:

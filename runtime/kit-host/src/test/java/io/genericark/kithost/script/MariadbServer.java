@@ -143,6 +143,27 @@ final class MariadbServer {
         return client.start();
     }
 
+    /** Writes a dump of all databases, and returns its file. */
+    Path dump() throws Exception {
+        Path file = home.resolve("all.sql");
+        Services.run(
+                "root",
+                List.of(
+                        "mariadb-dump",
+                        "--no-defaults",
+                        "--socket=" + socket(),
+                        "--all-databases",
+                        "--single-transaction",
+                        "--result-file=" + file));
+        return file;
+    }
+
+    void restore(Path dump) throws Exception {
+        ProcessBuilder client = client();
+        client.command().addAll(0, List.of("sh", "-c", "exec \"$@\" < \"$0\"", dump.toString()));
+        Services.run("root", client.command());
+    }
+
     Load.Client inserts() throws IOException {
         return Load.session(
                 client(), number -> "insert into shop.numbers values (" + number + "); select 'done';", "done");

@@ -1,0 +1,119 @@
+package io.genericark.kithost.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.api.RecoveryKit;
+import io.genericark.api.Replicable.Position;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A DBA restores a dump of all databases, which also replaces the tables of the schema {@code mysql}. */
+@Tag("long")
+class MariadbDumpTest extends MariadbReplicas {
+    private static final String RELEASE_0_5_0 = "f4c041d55";
+    private static final String TERMS = "select * from mysql.ark_terms";
+
+    @Test
+    @Tag("safety")
+    void aDumpOfAnEarlierTermPreventsNeitherASwitchoverNorAFailover() throws Exception {
+        routine = "do 0";
+        begin(1, A, B);
+        Path dump = server(A).dump();
+        switchOver(A, B);
+
+        server(B).restore(dump);
+        switchOver(B, A);
+
+        server(A).restore(dump);
+        load.during(server(A)::inserts, () -> set.kill(A));
+        set.kill(B);
+        set.promote(B, 1);
+        assertThat(server(B).numbers()).containsAll(load.acknowledged());
+    }
+
+    @Test
+    void aDumpOfAnotherDatabaseChangesNeitherTheIdentityNorThePosition() throws Exception {
+        begin(1, A, B);
+        MariadbServer other = new MariadbServer(root.resolve("other"));
+        other.install("""
+                create table mysql.ark_terms (number bigint primary key, term bigint, identity char(36), position text);
+                insert into mysql.ark_terms values (1, 10, 'other', ''), (7, 900, 'other', '0-1-5');
+                insert into mysql.gtid_slave_pos values (0, 900000, 1, 900000), (7, 900001, 1, 900000);
+                """);
+        Process alone = other.startAlone();
+        Path dump;
+        try {
+            dump = other.dump();
+        } finally {
+            alone.destroyForcibly().waitFor();
+        }
+        Position before = set.lead().position();
+
+        server(A).restore(dump);
+        set.kill(A, B);
+
+        assertThat(List.of(set.position(A), set.position(B)))
+                .allMatch(position -> position.identity().equals(before.identity())
+                        && position.epoch() == before.epoch()
+                        && position.offset() < 900_000);
+        set.promote(A, 1);
+        settle(A, B);
+        load.during(server(A)::inserts, () -> {});
+        switchOver(A, B);
+    }
+
+    @Test
+    void theTableIsRepairedButNotInTheMiddleOfARestore() throws Exception {
+        begin(1, A, B);
+        List<String> terms = server(A).ask(TERMS);
+        Process restore = server(A).begin("use mysql; drop table ark_terms; do sleep(3600); do 0");
+        patiently().until(() -> server(A).ask("show processlist").toString().contains("User sleep"));
+
+        set.lead();
+        assertThat(server(A).ask("show tables from mysql")).doesNotContain("ark_terms");
+        set.prepareMove(B);
+
+        restore.destroyForcibly();
+        patiently().ignoreExceptions().until(() -> {
+            set.lead();
+            return server(B).ask(TERMS).equals(terms);
+        });
+    }
+
+    @Test
+    void theCopiesOfTheLastReleaseStartAfterADumpAndBothVersionsServeOneCluster() throws Exception {
+        RecoveryKit released = releasedKit(RELEASE_0_5_0);
+        define(A, B);
+        set.install(A, released);
+        set.install(B, released);
+        create(1, B);
+        Path dump = server(A).dump();
+        switchOver(A, B);
+        server(B).restore(dump);
+        released.remove(set.on(B));
+
+        set.install(B, kit);
+        set.install(A, kit);
+        assertThat(set.position(A)).isEqualTo(set.position(B));
+        set.promote(B, 1);
+        settle(B, A);
+
+        set.install(A, released);
+        server(B).restore(dump);
+        set.lead();
+        switchOver(B, A);
+        switchOver(A, B);
+        switchOver(B, A);
+        set.install(A, kit);
+        switchOver(A, B);
+    }
+
+    private void switchOver(String from, String to) throws Exception {
+        set.kitOf(from).remove(set.on(from));
+        assertThat(set.position(to)).isEqualTo(set.position(from));
+        set.promote(to, 1);
+        settle(to, from);
+    }
+}

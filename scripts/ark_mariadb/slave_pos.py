@@ -1,0 +1,43 @@
+"""A dump also replaces mysql.gtid_slave_pos. At its next start, the server believes that it has applied what the dump's server had."""
+
+from __future__ import annotations
+
+from ark_mariadb.gtid import is_local
+from ark_mariadb.server import quoted
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from ark_mariadb.replicated import Replicated
+
+
+def by_domain(position: str) -> dict[int, tuple[int, int]]:
+    """The server and the sequence number for each domain."""
+    parts = [[int(part) for part in gtid.split('-')] for gtid in position.split(',') if gtid]
+    return {domain: (server, number) for domain, server, number in parts}
+
+
+def correct(server: Replicated) -> None:
+    """Takes gtid_slave_pos back to the binary log, where it is ahead without cause.
+
+    It is rightly ahead in a backup, which has no binary log, and after replicated transactions that changed nothing here.
+    """
+    mine = server.status()
+    logged, applied = by_domain(mine.fields['logged']), by_domain(mine.fields['applied'])
+    ahead = [domain for domain, (origin, number) in applied.items()
+             if (number > logged[domain][1] if domain in logged else not is_local(f'{domain}-{origin}-{number}'))]
+    if not logged or not ahead or mine.applies or mine.fields.get('Slave_IO_Running', 'No') != 'No':
+        return
+    table = f'{server.data}/mysql/gtid_slave_pos.frm'
+    if server.as_user('test', server.source_file, '-nt', table, '-a', server.terms_file, '-nt', table).ok:
+        return  # the table has not been replaced since this replica joined its primary
+    right, terms = dict(applied), server.noted_terms()
+    for domain in ahead:
+        if domain in logged:
+            right[domain] = logged[domain]
+        elif terms and 0 in logged and domain not in by_domain(terms[-1].start):
+            del right[domain]
+    if right != applied:
+        position = ','.join(f'{domain}-{origin}-{number}' for domain, (origin, number) in right.items())
+        server.ctx.log.warn(f"gtid_slave_pos is {mine.fields['applied']}, as after the restore of a dump; setting it to {position}")
+        server.change('correct gtid_slave_pos', f'set global gtid_strict_mode = OFF; set global gtid_slave_pos = {quoted(position)};'
+                                                ' set global gtid_strict_mode = ON')
