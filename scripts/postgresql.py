@@ -6,6 +6,7 @@ This file has the parameters and the actions. To adapt the kit, copy it together
   ark_postgresql/shared_disk.py   one data directory that moves
   ark_postgresql/streaming.py     the settings of replication
   ark_postgresql/restart.py       settings that only a restart changes
+  ark_postgresql/file_errors.py   errors in the configuration files
   ark_postgresql/repair.py        pg_rewind and new copies
   ark_postgresql/replicated.py    the policy replication: the position of a copy
   ark_postgresql/access.py          the role and the line in pg_hba.conf for the standbys

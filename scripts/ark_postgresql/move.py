@@ -30,6 +30,11 @@ SPARE_SLOTS = "select current_setting('max_replication_slots')::int - count(*) f
 TRY_WRITING = r'''file=$(mktemp "$1/trial.XXXXXX"); trap 'rm -f "$file"' EXIT; echo trial | cat > "$file"
 for directory; do [ -w "$directory" ] || { echo "$directory is not writable" >&2; exit 1; }; done'''
 
+TABLESPACES = "select string_agg(spcname, ', ' order by spcname) from pg_tablespace where starts_with(pg_tablespace_location(oid), '/')"
+
+# Prints a file in the directory $1 that cannot be read, and has not just been deleted.
+UNREADABLE = r'''find "$1/" ! -type l ! -readable -exec test -e {} \; -print -quit'''
+
 COPY_SLOTS = 'wait until their subscribers have consumed more changes, or drop the slots on the primary'
 
 
@@ -39,6 +44,7 @@ class Move(Access):
     def preflight(self) -> list[Finding]:
         findings = super().preflight()
         status = self.running() if findings[0]['severity'] == 'ok' else None
+        findings += self.copy_obstacles(status) if findings[0]['severity'] == 'ok' else []
         if not status:
             return findings
         problems = self.obstacles(status)
@@ -54,6 +60,17 @@ class Move(Access):
             findings.append({'severity': 'warning', 'what': f'a failover to this node loses these replication slots: {slots}',
                              'why': 'PostgreSQL has not copied them yet', 'next': COPY_SLOTS})
         return findings
+
+    def copy_obstacles(self, status: Status | None) -> list[Finding]:
+        """What would make a rebuild fail, here or from this copy. The server runs with it, so it is no error."""
+        found = []
+        if self.as_user('mountpoint', '-q', self.data).ok:
+            found.append((f'{self.data} is a mount point', 'move the data into a directory below it, and set data-directory'))
+        if status and (names := ''.join(self.query(TABLESPACES)[0])):
+            found.append((f'these tablespaces have directories of their own: {names}', 'move their tables to pg_default, and drop them'))
+        if self.initialised() and (file := self.as_user('sh', '-c', UNREADABLE, 'sh', self.data).stdout.strip()):
+            found.append((f'{self.user} cannot read {file}', f'remove it, or give it to {self.user}'))
+        return [{'severity': 'warning', 'what': what, 'why': 'a rebuild of a copy would fail', 'next': advice} for what, advice in found]
 
     def uncopied_slots(self) -> str:
         """The primary's slots that are marked for failover, and that a promotion here would lose."""

@@ -27,7 +27,6 @@ UNBLOCK = """select count(pg_terminate_backend(pid)) from pg_stat_activity
 
 # What a replicated primary sees. Its position comes last, so that it is read after the standbys that may acknowledge.
 PRIMARY = f"""select json_build_object('names', current_setting('synchronous_standby_names'),
-  'waits', current_setting('synchronous_commit') in ('on', 'remote_apply'),
   'naming', {NAMING_IN_FORCE}, 'senders', ({SENDERS}),
   'slots', (select coalesce(json_object_agg(slot_name, pg_current_wal_lsn() - restart_lsn), '{{}}') from pg_replication_slots
             where {UNUSED_SLOT}),
@@ -173,15 +172,18 @@ class Primary(Access):
     def quick_check(self) -> HealthWords:
         if self.is_demoted() and not self.alive():  # as after each remove, while clients wait
             return health('failed', 'PostgreSQL does not run')
-        row, verdict = self.examine(self.status_query())
-        if verdict:
-            return verdict
-        mine = Status(row, self.settings())
+        mine, verdict = self.checked_status()
+        if not mine:
+            return verdict or health('unknown', 'PostgreSQL gave no status')
         if mine.in_recovery:
             return health('failed', 'the server here is a replica')
-        if self.acknowledgers() and not mine.synchronous and not mine.stale and not mine.overridden:
-            return healthy('commits do not wait for a replica, because synchronous_commit is off or local. Next: set it to on')
-        return healthy(Backlog(self).warning() or mine.warning(self))
+        return healthy('; '.join(filter(None, [self.commit_warning(mine), mine.warning(self), Backlog(self).warning()])))
+
+    def commit_warning(self, status: Status) -> str:
+        """Empty if a commit that has to wait for standbys does so until they have it on disk."""
+        if not self.acknowledgers() or status.commit in ('on', 'remote_apply'):
+            return ''
+        return f'commits do not wait for a replica to flush them, because synchronous_commit is {status.commit}. Next: set it to on'
 
     def standby_check(self) -> list[Finding]:
         is_standby = self.ctx.exists(self.signal) or self.ctx.exists(self.rewinding)
@@ -196,9 +198,9 @@ class Primary(Access):
                 self.take_over()
                 self.write(self.alone)
             self.reconfigure(**status.fixed)
-            self.ctx.wait_until(lambda: not self.status().stale, timeout=5000, interval=20,
-                                what=f'PostgreSQL to load its configuration; see {self.own}/server.log')
-            _, seen, senders = self.primary_state()
+            self.await_reload(5000)
+            row, seen, senders = self.primary_state()
+            status = Status(row, self.settings())
             outsiders = outsiders or senders.outside_acknowledgers
         self.admit(status.rules_file)
         if not seen['role']:
@@ -209,8 +211,10 @@ class Primary(Access):
         Backlog(self).drain()
         if senders.outside_acknowledgers:
             self.ctx.warn(outsider_warning(senders.outside_acknowledgers[0]))
+        if too_early := self.commit_warning(status):
+            self.ctx.warn(too_early)
         told = self.cluster.acknowledgers
-        waits = self.waits_for_standbys(seen) and seen['waits'] and seen['names'] == self.acknowledgers() and not outsiders
+        waits = self.waits_for_standbys(seen) and not too_early and seen['names'] == self.acknowledgers() and not outsiders
         # Each WAL sender loads the configuration by itself.
         acknowledging = {node for node, sender in senders.members.items() if sender['priority']}
         return {

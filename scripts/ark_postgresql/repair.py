@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from ark_database.common import last_line
 from ark_postgresql.streaming import Position, Streaming
 from ark_postgresql.wal import lsn, lsn_text, segments
 
@@ -66,7 +65,7 @@ class Repairable(Streaming):
         if rewound.ok or 'need to copy' not in rewound.stderr:  # otherwise it has begun to change the data
             self.delete(self.rewinding)
         if not rewound.ok:
-            self.rebuild(primary, f'pg_rewind: {last_line(rewound.stderr)}')
+            self.rebuild(primary, f'pg_rewind: {self.error_of(rewound).removeprefix("pg_rewind: ")}')
         return rewound.ok
 
     def start_rewound(self, primary: str) -> None:

@@ -71,6 +71,11 @@ class Server(DataDirectory):
         self.peer_user = self.user
         self.programs: str = ctx.param('bin-directory')
 
+    def error_of(self, result: ExecResult) -> str:
+        """PostgreSQL's tools end with a hint, or with what they clean up."""
+        errors = [line for line in result.stderr.splitlines() if any(word in line for word in (': error: ', 'ERROR:', 'FATAL:', 'PANIC:'))]
+        return errors[0].strip() if errors else 'it took too long' if result.timed_out else last_line(result.stderr)
+
     def program(self, name: str) -> str:
         return f'{self.programs or self.find_programs()}/{name}'
 
@@ -358,7 +363,7 @@ class Server(DataDirectory):
         if needed:
             read = self.run('postgres', '-C', 'wal_level', '-D', self.data, '-c', f'config_file={self.users_config()}')
             if not read.ok:
-                return [{'severity': 'error', 'what': 'PostgreSQL refuses its configuration', 'why': last_line(read.stderr),
+                return [{'severity': 'error', 'what': 'PostgreSQL refuses its configuration', 'why': refusal_of(read),
                          'next': f'correct {self.users_config()}'}]
         return [{'severity': 'ok', 'what': f"PostgreSQL {major} runs as {self.user}{', and reads its configuration' * bool(needed)}"}]
 
@@ -391,6 +396,12 @@ def row_of(answer: ExecResult) -> tuple[list[str], str]:
     if answer.ok:
         return answer.stdout.rstrip('\n').split('|'), ''
     return [], 'timeout expired' if answer.timed_out else answer.stderr.partition('\n')[0]
+
+
+def refusal_of(answer: ExecResult) -> str:
+    """Why postgres refuses a configuration. Its last line only sums up, and the token of a syntax error may be part of a password."""
+    lines = [line for line in answer.stderr.splitlines() if 'LOG:  ' in line or 'FATAL:  ' in line]
+    return (lines[0].partition(':  ')[2] if lines else last_line(answer.stderr)).partition(', near token')[0]
 
 
 def since_last_start(log: str) -> list[str]:

@@ -86,7 +86,7 @@ class Standby(Access):
             self.reconfigure(**status.fixed)
         self.drop_unused_slots(status)
         self.admit(status.rules_file)
-        self.report(status)
+        self.report(self.checked_status()[0] or status)
 
     def report(self, status: Status) -> None:
         """Ends each follow that has succeeded."""

@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import json
 
+from ark_postgresql.file_errors import RULE_ERROR, SETTING_ERROR, file_warning
 from ark_postgresql.restart import CONFIGURED, LEAST_SENDERS, LIMIT_NAMES, LIMITS, PENDING, shortfall
 from ark_postgresql.server import END, Server, control_values, quoted
 from ark_postgresql.slots import STANDBY_SLOTS
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
-    from ark import Context
+    from ark import Context, HealthWords
     from ark_postgresql.server import Address
 
 # Makes a standby of the data directory $1.
@@ -54,6 +55,7 @@ STATUS = f"""select json_build_object('in_recovery', pg_is_in_recovery(), 'synch
   'receiver_pid', (select max(pid) from pg_stat_activity where backend_type = 'walreceiver'),
   'replay_waits_for', (select max(wait_event) from pg_stat_activity where backend_type = 'startup'),
   'config_file', current_setting('config_file'), 'rules_file', current_setting('hba_file'), 'pending', ({PENDING}),
+  'setting_error', ({SETTING_ERROR}), 'rule_error', (%s), 'commit', current_setting('synchronous_commit'),
   'limits', (select json_object_agg(name, current_setting(name)) from unnest(array[{LIMIT_NAMES}]) as name),
   'unused_slots', ({STANDBY_SLOTS}),
   'fixed', (select json_object_agg(name, current_setting(name))
@@ -92,6 +94,8 @@ class Status:
         self.receiver_pid: int | None = fields['receiver_pid']
         self.replay_waits_for: str | None = fields['replay_waits_for']  # a wait event
         self.rules_file: str = fields['rules_file']
+        self.file_error = file_warning(fields['setting_error'] or fields['rule_error'])
+        self.commit: str = fields['commit']  # synchronous_commit
         self.limits: dict[str, str] = fields['limits']
         self.pending: dict[str, bool] = fields['pending'] or {}  # settings that await a restart, and whether the kit has raised each
         self.unused_slots: dict[str, int] = fields['unused_slots'] or {}  # of a standby; the bytes of WAL that each keeps
@@ -123,6 +127,8 @@ class Status:
 
     def warning(self, server: Server) -> str:
         """With the policy replication."""
+        if self.file_error:
+            return self.file_error
         if self.overridden or not self.reads_kit_file or not self.pending:
             return self.override_warning(server)
         raised = '. A replica keeps the limits of its primary while those are higher' if any(self.pending.values()) else ''
@@ -231,8 +237,16 @@ class Streaming(Server):
         status = self.status()
         if status.stale:
             self.reconfigure(**status.fixed)
-            self.ctx.wait_until(lambda: not self.status().stale, timeout=10000, interval=50,
+            self.await_reload(10000)
+
+    def await_reload(self, millis: int) -> None:
+        try:
+            self.ctx.wait_until(lambda: not self.status().stale, timeout=millis, interval=20,
                                 what=f'PostgreSQL to load its configuration; see {self.own}/server.log')
+        except self.ctx.KitError:
+            if error := self.status().file_error:
+                raise self.ctx.KitError('BROKEN', error) from None
+            raise
 
     def reset_conninfo(self) -> None:
         """Removes what ties a standby to one primary or to a foreign slot, as ALTER SYSTEM, pg_basebackup -R and repmgr leave it."""
@@ -245,7 +259,19 @@ class Streaming(Server):
             self.reconfigure()
 
     def status_query(self) -> str:
-        return STATUS % ', '.join(map(quoted, self.settings()))
+        return STATUS % ('null', ', '.join(map(quoted, self.settings())))
+
+    def checked_status(self) -> tuple[Status | None, HealthWords | None]:
+        """The status with the errors in pg_hba.conf, or the verdict on a server that gives none."""
+        row, verdict = self.examine(STATUS % (RULE_ERROR, ', '.join(map(quoted, self.settings()))))
+        if not verdict:
+            return Status(row, self.settings()), None
+        if verdict['health'] != 'failed' or not self.alive() or not self.initialised() or not (row := self.query(self.status_query())[0]):
+            return None, verdict
+        status = Status(row, self.settings())
+        if not self.as_user('test', '-r', status.rules_file).ok:
+            status.file_error = f'{self.user} cannot read {status.rules_file}, so PostgreSQL would not start. Next: restore the file or its permissions'
+        return status, None
 
     def status(self) -> Status:
         row, error = self.query(self.status_query())
