@@ -11,6 +11,8 @@ This file has the parameters and the actions. To adapt the kit, copy it together
   ark_postgresql/replicated.py    the policy replication: the position of a copy
   ark_postgresql/access.py          the role and the line in pg_hba.conf for the standbys
   ark_postgresql/senders.py         members and outsiders among the receivers of WAL
+  ark_postgresql/resource_config.py the parameters settings and client-rules
+  ark_postgresql/comparison.py      what differs from the primary's configuration
   ark_postgresql/standby.py         following the primary
   ark_postgresql/archive.py         the WAL that a former primary has not archived
   ark_postgresql/primary.py         promotion, checks and shutdown
@@ -53,6 +55,10 @@ kit: Kit = {
         'password-secret': {'default': '', 'help': 'name of the secret with the password of that user'},
         'members': {'type': 'list', 'default': '',
                     'help': 'node=address:port of every server; replicated: only if not at the addresses of the nodes'},
+        'settings': {'default': '', 'help': 'replicated: lines of postgresql.conf for every copy; a change takes effect at once'},
+        'client-rules': {'default': '', 'help': 'replicated: lines for the end of pg_hba.conf on every copy; likewise'},
+        'may-differ': {'type': 'list', 'default': '',
+                       'help': 'replicated: settings, pg_hba.conf or pg_ident.conf, if they differ between the copies on purpose'},
         'max-lag': {'type': 'integer', 'default': 1048576, 'min': 0,
                     'help': 'streaming: bytes that an asynchronous replica may be behind and still be promoted'},
         'max-silence': {'type': 'duration', 'default': '60s',

@@ -13,7 +13,8 @@ if TYPE_CHECKING:
 
 # What pg_rewind and the kit call on the primary.
 FUNCTIONS = ['pg_ls_dir(text, boolean, boolean)', 'pg_stat_file(text, boolean)', 'pg_read_file(text)',
-             'pg_read_file(text, bigint, bigint, boolean)', 'pg_read_binary_file(text)', 'pg_read_binary_file(text, bigint, bigint, boolean)']
+             'pg_read_file(text, bigint, bigint, boolean)', 'pg_read_binary_file(text)', 'pg_read_binary_file(text, bigint, bigint, boolean)',
+             'pg_show_all_file_settings()', 'pg_hba_file_rules()', 'pg_ident_file_mappings()']
 
 # Names the password by its fingerprint and its salt, which is no secret and is new whenever a password is set.
 COMMENT = "'made by ark, password %s ' || split_part(rolpassword, '$', 2)"

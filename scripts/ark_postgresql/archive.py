@@ -84,7 +84,7 @@ class Backlog:
             waiting |= unmarked(files, statuses)
         names = self.in_history(sorted(waiting & files), control, primary)
         # With always, the other servers archive what they have received. The value is empty if the configuration has an error.
-        if not names or server.configured(server.users_config(), 'archive_mode')['archive_mode'] in ('off', 'always'):
+        if not names or server.configured(server.included_config(), 'archive_mode')['archive_mode'] in ('off', 'always'):
             return
         self.ctx.log.info(f'archiving {len(names)} WAL files that this server has left as a primary, from {names[0]} on')
         copied = server.as_user('sh', '-ec', SET_ASIDE, 'sh', self.wal, self.directory, text=''.join(f'{name}\n' for name in names))

@@ -190,6 +190,7 @@ class Primary(Access):
         return self.astray() if self.alive() and self.initialised() and not is_standby else []
 
     def lead(self) -> PrimaryStatus:
+        from ark_postgresql.resource_config import ResourceConfig  # not while clients wait: Python compiles each import for every action
         row, seen, senders = self.primary_state()
         self.named_after_nodes = senders.named_after_nodes()
         status, outsiders = Status(row, self.settings()), senders.outside_acknowledgers
@@ -203,6 +204,7 @@ class Primary(Access):
             status = Status(row, self.settings())
             outsiders = outsiders or senders.outside_acknowledgers
         self.admit(status.rules_file)
+        ResourceConfig(self).apply(status)
         if not seen['role']:
             self.ctx.gate()
             if problem := self.set_up_role('commit'):

@@ -109,6 +109,11 @@ class Replicated(Repairable):
             self.write(self.alone)
         super().configure(**more)
 
+    def prepare_config(self) -> None:
+        from ark_postgresql.resource_config import ResourceConfig
+        ResourceConfig(self).prepare_start()
+        super().prepare_config()
+
     def write_password(self) -> None:
         if self.source:
             super().write_password()

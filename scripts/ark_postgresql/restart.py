@@ -16,7 +16,7 @@ for name; do echo "$name: $("$postgres" -C "$name" -D "$data" -c "config_file=$c
 
 # The settings that the files have changed, and whether the kit has raised each. Reading pg_file_settings updates pending_restart in
 # this session, so no reload is needed. It cannot see through what the kit overrides: wal_level, max_wal_senders, and a raised limit.
-PENDING = f"""with files as materialized (select * from pg_file_settings where sourcefile <> current_setting('config_file'))
+PENDING = f"""with files as materialized (select * from pg_show_all_file_settings() where sourcefile <> current_setting('config_file'))
   select json_object_agg(name, raised) from pg_settings as own,
     lateral (select source = 'command line' and name in ({LIMIT_NAMES}) as raised, coalesce(
       (select lower(setting) from files where lower(name) = own.name order by seqno desc limit 1), boot_val) as configured) as file

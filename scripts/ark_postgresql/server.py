@@ -53,7 +53,7 @@ CHATTER = ('LOCATION:  ', 'connection received', 'connection auth', 'disconnecti
 SESSION = ' '.join(f'-c {setting}' for setting in [
     'statement_timeout=4s', 'lock_timeout=0', 'idle_session_timeout=0', 'idle_in_transaction_session_timeout=0',
     'default_transaction_read_only=off', r'default_transaction_isolation=read\ committed', 'search_path=pg_catalog',
-    'standard_conforming_strings=on', 'client_min_messages=error'])
+    'standard_conforming_strings=on', 'client_min_messages=error', 'jit=off'])
 
 HUNG_SECONDS = 5  # for the shutdown of a server that does not answer
 
@@ -67,6 +67,8 @@ class Server(DataDirectory):
         super().__init__(ctx, ctx.param('data-directory'))
         self.sockets: str = ctx.param('socket-directory')
         self.config = f'{self.own}/postgresql.conf'
+        self.settings_file = f'{self.own}/settings.conf'  # the parameter settings
+        self.both_configs = f'{self.own}/included.conf'  # includes the user's file, and then that one
         self.port: int = ctx.param('port')
         self.peer_user = self.user
         self.programs: str = ctx.param('bin-directory')
@@ -181,6 +183,18 @@ class Server(DataDirectory):
     def users_config(self) -> str:
         return self.ctx.param('config-file') or f'{self.data}/postgresql.conf'
 
+    def included_config(self) -> str:
+        """The file with all settings but those of the kit."""
+        return self.both_configs if self.ctx.exists(self.both_configs) else self.users_config()
+
+    def prepare_config(self) -> None:
+        """Before a start."""
+        self.include_settings()
+
+    def include_settings(self) -> None:
+        if self.ctx.exists(self.settings_file):
+            self.write(self.both_configs, f'include {quoted(self.users_config())}\ninclude_if_exists {quoted(self.settings_file)}\n')
+
     def require_config(self) -> None:
         if self.initialised() and not self.ctx.exists(self.users_config()):
             raise self.ctx.KitError('BROKEN', f'{self.users_config()} does not exist. Next: {self.advice_on_missing_config()}')
@@ -203,7 +217,7 @@ class Server(DataDirectory):
             self.make_own_directory()
         settings = {**self.settings(), **more}
         self.write(self.config, '# Written by ark. Your own settings belong in the file that is included here.\n'
-                                f'{config_lines(self.defaults(settings))}include {quoted(self.users_config())}\n{config_lines(settings)}')
+                                f'{config_lines(self.defaults(settings))}include {quoted(self.included_config())}\n{config_lines(settings)}')
 
     def raised_limits(self, settings: dict[str, str]) -> dict[str, str]:
         """What a start with these settings needs on its command line."""
@@ -216,6 +230,7 @@ class Server(DataDirectory):
             return
         self.require_config()
         self.make_own_directory()
+        self.prepare_config()
         self.configure(**settings)
         if not self.ctx.exists(self.sockets):  # below /run, it may be made only by a unit that is disabled
             self.must(f'create {self.sockets}', self.in_parent('install', '-d', '-o', self.user, self.sockets, of=self.sockets))

@@ -79,6 +79,8 @@ class Standby(Access):
             self.ctx.warn(str(error))  # a failure would repeat the rebuild, and replace the old data that was kept
 
     def keep_following(self, primary: str, status: Status) -> None:
+        from ark_postgresql.comparison import Comparison  # not while clients wait: Python compiles each import for every action
+        from ark_postgresql.resource_config import ResourceConfig
         self.write_password()  # the cluster key may have changed
         naming = self.query_as_standby(f'select {NAMING_IN_FORCE}', primary)[0]
         if naming and self.name_under(naming[0]) != self.name:  # the primary has another version of the kit now
@@ -86,7 +88,13 @@ class Standby(Access):
             self.reconfigure(**status.fixed)
         self.drop_unused_slots(status)
         self.admit(status.rules_file)
-        self.report(self.checked_status()[0] or status)
+        config = ResourceConfig(self)
+        config.apply(status)
+        status = self.checked_status()[0] or status
+        self.report(status)
+        # The primary may not have taken a change yet, and a file with an error is read only in part.
+        if not config.has_changed and not status.file_error and (warning := Comparison(self, primary).warning()):
+            self.ctx.warn(warning)
 
     def report(self, status: Status) -> None:
         """Ends each follow that has succeeded."""

@@ -6,6 +6,7 @@ Such a server is always started as a standby, except in the local recovery of a 
 from __future__ import annotations
 
 import json
+import time
 
 from ark_postgresql.file_errors import RULE_ERROR, SETTING_ERROR, file_warning
 from ark_postgresql.restart import CONFIGURED, LEAST_SENDERS, LIMIT_NAMES, LIMITS, PENDING, shortfall
@@ -200,7 +201,7 @@ class Streaming(Server):
 
     def configure(self, **more: str) -> None:
         if 'wal_level' not in more:
-            own = self.configured(self.users_config(), 'wal_level', 'max_wal_senders')
+            own = self.configured(self.included_config(), 'wal_level', 'max_wal_senders')
             more['wal_level'] = 'logical' if own['wal_level'] == 'logical' else 'replica'
             more['max_wal_senders'] = str(max(int(own['max_wal_senders'] or 0), LEAST_SENDERS))
         super().configure(**more)
@@ -240,13 +241,12 @@ class Streaming(Server):
             self.await_reload(10000)
 
     def await_reload(self, millis: int) -> None:
-        try:
-            self.ctx.wait_until(lambda: not self.status().stale, timeout=millis, interval=20,
-                                what=f'PostgreSQL to load its configuration; see {self.own}/server.log')
-        except self.ctx.KitError:
-            if error := self.status().file_error:
-                raise self.ctx.KitError('BROKEN', error) from None
-            raise
+        deadline = time.monotonic() + millis / 1000
+        while (status := self.status()).stale:
+            if time.monotonic() >= deadline:
+                raise self.ctx.KitError('INDETERMINATE', status.file_error or f'PostgreSQL has not loaded {", ".join(status.stale)}.'
+                                                                              f' Next: read {self.own}/server.log')
+            self.ctx.sleep(20)
 
     def reset_conninfo(self) -> None:
         """Removes what ties a standby to one primary or to a foreign slot, as ALTER SYSTEM, pg_basebackup -R and repmgr leave it."""

@@ -45,6 +45,50 @@ class PostgresqlRestartIT {
         }
     }
 
+    @Test
+    void theResourceHoldsTheSettingsAndARestartDoesNotDropThoseOfThePrimary() throws Exception {
+        var cluster = ScriptCluster.withSample("postgresql.py", root, "");
+        try (var database = new ReplicatedPostgresql(cluster, NODES, root, PG);
+                cluster) {
+            try {
+                cluster.start();
+                database.create();
+                var shell = cluster.node(C);
+                var started = List.of(database.servers.postmaster(A), database.servers.postmaster(B));
+
+                assertThat(shell.ark("resource", "set", "pg", "settings=work_mem = 7MB\nshared_buffers = 20MB"))
+                        .doesNotContain("next restore");
+                for (var node : NODES) {
+                    awaitAnswer(shell, "status", "settings on " + node + " await a restart: shared_buffers");
+                    eventually()
+                            .until(() ->
+                                    database.servers.must(node, "show work_mem").equals("7MB"));
+                }
+                assertThat(List.of(database.servers.postmaster(A), database.servers.postmaster(B)))
+                        .isEqualTo(started);
+
+                configure(database, A, "max_files_per_process = 999");
+                awaitAnswer(shell, "status", "differs from that of the primary on node-a: max_files_per_process");
+                assertThat(shell.ark("data", "restart", "pg", "--yes"))
+                        .contains("lacks settings that await a restart on node-a: max_files_per_process");
+
+                shell.ark("resource", "set", "pg", "settings=shared_buffers = 20MB\nmax_files_per_process = 999");
+                database.awaitProtected(A);
+                assertThat(shell.ark("data", "restart", "pg", "--yes")).endsWith("the primary is on node-b\n");
+                for (var node : NODES) {
+                    eventually()
+                            .until(() -> database.servers
+                                    .must(node, "show shared_buffers")
+                                    .equals("20MB"));
+                }
+                database.assertNothingIsLost(B);
+            } catch (Exception | AssertionError e) {
+                System.err.println(database.logs());
+                throw e;
+            }
+        }
+    }
+
     /** Returns the replicas that were restarted, in order. */
     private static List<NodeId> change(ReplicatedPostgresql database, int connections, NodeId next) throws Exception {
         var shell = database.cluster.node(C);

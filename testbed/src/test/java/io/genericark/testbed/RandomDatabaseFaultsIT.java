@@ -3,6 +3,7 @@ package io.genericark.testbed;
 import static io.genericark.testbed.ScriptCluster.NODES;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A client writes to a synchronous database while an administrator archives, backs up and works on the standbys, and servers crash, machines
  * die and the primary moves. After each fault all copies must become current without a command, and are compared row by row. The
- * servers are those of a {@link DatabaseSite}, and have equal checksums at the end.
+ * servers are those of a {@link DatabaseSite}, and have equal checksums at the end. PostgreSQL's first backup must then reach the last row through a {@link SlowWalArchive}.
  *
  * <p>{@code -Dark.faultSeed} chooses the faults, though not their exact moments; {@code -Dark.minutes} says how long they go on.
  */
@@ -69,7 +70,24 @@ class RandomDatabaseFaultsIT {
 
     @Test
     void postgresqlLosesNothing() throws Exception {
-        run(new ReplicatedPostgresql(ScriptCluster.withSample("postgresql.py", root, ""), NODES, root, DB));
+        runPostgresql(SlowWalArchive.Tool.CP, SEED, LENGTH);
+    }
+
+    @Test
+    void pgBackRestRestoresEverything() throws Exception {
+        assumeTrue(PostgresServers.CHOSEN_PROGRAMS.isEmpty(), "Debian's pgBackRest knows only Debian's server");
+        runPostgresql(SlowWalArchive.Tool.PGBACKREST, SEED + 1, LENGTH.dividedBy(2));
+    }
+
+    private void runPostgresql(SlowWalArchive.Tool tool, long seed, Duration length) throws Exception {
+        var database = new ReplicatedPostgresql(ScriptCluster.withSample("postgresql.py", root, ""), NODES, root, DB);
+        var archive = database.archiveSlowly(tool);
+        run(database, () -> {
+            disturb(database, seed, length);
+            assertThat(archive.restore(awaitCurrentCopies(database), NODES))
+                    .as("restored from the first backup")
+                    .containsAll(database.inserts.acknowledged());
+        });
     }
 
     @Test
@@ -78,14 +96,22 @@ class RandomDatabaseFaultsIT {
         run(new ReplicatedMariadb(ScriptCluster.withSample("mariadb.py", root, ""), NODES, DB, servers));
     }
 
+    private interface Steps {
+        void take() throws Exception;
+    }
+
     private static void run(ReplicatedDatabase database) throws Exception {
+        run(database, () -> disturb(database, SEED, LENGTH));
+    }
+
+    private static void run(ReplicatedDatabase database, Steps steps) throws Exception {
         try (database;
                 var cluster = database.cluster) {
             try {
                 database.inserts.pause = Duration.ofMillis(250);
                 cluster.start();
                 database.create();
-                disturb(database);
+                steps.take();
             } catch (Exception | AssertionError e) {
                 System.err.println(database.logs());
                 throw new AssertionError("with -Dark.faultSeed=" + SEED, e);
@@ -93,11 +119,11 @@ class RandomDatabaseFaultsIT {
         }
     }
 
-    private static void disturb(ReplicatedDatabase database) throws Exception {
-        var random = new SplittableRandom(SEED);
+    private static void disturb(ReplicatedDatabase database, long seed, Duration length) throws Exception {
+        var random = new SplittableRandom(seed);
         var primary = compareCopies(database);
         var rounds = 0;
-        for (var end = System.nanoTime() + LENGTH.toNanos(); System.nanoTime() < end; ) {
+        for (var end = System.nanoTime() + length.toNanos(); System.nanoTime() < end; ) {
             var next = System.nanoTime() + ROUND.toNanos();
             database.site.connectNeighbours(primary);
             database.site.writeEveryType(primary, rounds++);

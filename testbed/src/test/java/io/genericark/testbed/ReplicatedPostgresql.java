@@ -5,15 +5,18 @@ import io.genericark.core.Tag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A replicated resource of {@code postgresql.py}, with an administrator: a WAL archive, a backup, and routine statements on all servers. */
 final class ReplicatedPostgresql extends ReplicatedDatabase {
     final PostgresServers servers;
+    private Optional<SlowWalArchive> slowArchive = Optional.empty();
 
     /** Starts nothing, and no node has data. */
     ReplicatedPostgresql(ScriptCluster cluster, List<NodeId> nodes, Path root, Tag tag) throws IOException {
@@ -35,6 +38,20 @@ final class ReplicatedPostgresql extends ReplicatedDatabase {
     @Override
     void define() throws IOException {
         define(tag, nodes, Map.of());
+    }
+
+    /** Call it before {@link #create}. */
+    SlowWalArchive archiveSlowly(SlowWalArchive.Tool tool) {
+        slowArchive = Optional.of(new SlowWalArchive(servers, tool));
+        return slowArchive.get();
+    }
+
+    @Override
+    void begin() throws Exception {
+        if (slowArchive.isPresent()) {
+            slowArchive.get().takeFirstBackup(TestCluster.A);
+        }
+        super.begin();
     }
 
     /** Isolates a node and hides the archive, through which the WAL could get around the broken links. */
@@ -60,13 +77,17 @@ final class ReplicatedPostgresql extends ReplicatedDatabase {
     void define(Tag resource, List<NodeId> where, Map<String, String> more) throws IOException {
         var ofNodes = new TreeMap<NodeId, SortedMap<String, String>>();
         for (var node : where) {
+            var config = servers.configWithArchive(node);
+            if (slowArchive.isPresent()) {
+                Files.writeString(config, slowArchive.get().settings(node), StandardOpenOption.APPEND);
+            }
             var own = Map.of(
                     "data-directory",
                     servers.data(node).toString(),
                     "members",
                     links.members(node),
                     "config-file",
-                    servers.configWithArchive(node).toString());
+                    config.toString());
             ofNodes.put(node, new TreeMap<>(own));
         }
         var parameters = new TreeMap<>(more);

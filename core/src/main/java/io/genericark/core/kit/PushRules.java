@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PushRules {
     /** The most bytes that the files of one kit may have; in Base64 that is below the largest command of the log. */
-    public static final int LARGEST_KIT = 160 * 1024;
+    public static final int LARGEST_KIT = 188 * 1024;
+
+    /** The most bytes that the files of one kit may have on nodes of 0.5.0. */
+    public static final int PREVIOUS_LARGEST_KIT = 160 * 1024;
 
     /** The most bytes that the files of one kit may have on nodes of 0.4.0 and earlier. */
     public static final int EARLIER_LARGEST_KIT = 128 * 1024;

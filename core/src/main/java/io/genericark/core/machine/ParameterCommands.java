@@ -13,6 +13,7 @@ import io.genericark.core.resource.ResourceState;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Preconditions;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.LiveParameters;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -123,9 +124,8 @@ final class ParameterCommands {
         var owner = placement.owner();
         tx.resource(after);
         if (owner != null && (before.wanted() || tx.state().statusOf(tag, owner).state() != ResourceState.OSU)) {
-            tx.placement(
-                    hierarchy,
-                    placement.running(tag, placement.parametersOn(owner, before), after.parametersOn(owner)));
+            var inForce = LiveParameters.inForce(tx.state(), after, owner, placement.parametersOn(owner, before));
+            tx.placement(hierarchy, placement.running(tag, inForce, after.parametersOn(owner)));
         }
     }
 
@@ -152,8 +152,9 @@ final class ParameterCommands {
     static void report(ClusterTransaction tx, Command.ReportParameters c) {
         var hierarchy = Preconditions.ownedHierarchy(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
         var placement = tx.placement(hierarchy);
-        var configured = Preconditions.knownResource(tx, c.tag()).parametersOn(c.node());
-        var next = placement.running(c.tag(), c.parameters(), configured);
+        var resource = Preconditions.knownResource(tx, c.tag());
+        var inForce = LiveParameters.inForce(tx.state(), resource, c.node(), c.parameters());
+        var next = placement.running(c.tag(), inForce, resource.parametersOn(c.node()));
         if (next.equals(placement)) {
             throw RejectedException.stale("{} has already reported this about {}", c.node(), c.tag());
         }

@@ -19,7 +19,9 @@ final class PushCommands {
     private PushCommands() {}
 
     static void push(ClusterTransaction tx, Command.PushKit c) {
-        var mostBytes = tx.has(Feature.LARGER_KITS) ? PushRules.LARGEST_KIT : PushRules.EARLIER_LARGEST_KIT;
+        var mostBytes = tx.has(Feature.KITS_OF_188_KIB)
+                ? PushRules.LARGEST_KIT
+                : tx.has(Feature.LARGER_KITS) ? PushRules.PREVIOUS_LARGEST_KIT : PushRules.EARLIER_LARGEST_KIT;
         var problem = PushRules.problem(c.name(), c.files(), mostBytes);
         if (problem != null) {
             throw RejectedException.because(problem);

@@ -12,11 +12,13 @@ import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
+import io.genericark.core.state.LiveParameters;
 import io.genericark.core.state.NodeMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Unfollow   unfollow   until it succeeds
  * </pre>
  *
- * <p>A standby that follows keeps its parameters, as its primary does. Before it gets others, it is stopped with the old ones.
+ * <p>A standby that follows keeps its parameters, as its primary does, apart from the {@link LiveParameters}. Before it gets others, it is stopped with the old ones.
  * A restart stops it in the same way.
  *
  * <p>States must come in the order of the log. So a copy that has reported its position never follows the earlier primary again. For one
@@ -175,6 +177,13 @@ public final class ReplicaReconciler {
                 || duty instanceof Duty.Wait
                 || (duty instanceof Duty.Follow && isLeftAlone(state, resource))) {
             return Optional.empty();
+        }
+        if (started != null) {
+            var inForce = LiveParameters.inForce(state, resource, self, started.parametersOn(self));
+            started = started.with()
+                    .parameters(inForce)
+                    .nodeParameters(new TreeMap<>())
+                    .build();
         }
         if (restartOf(duty) != 0 && restartOf(duty) != stoppedFor) {
             return Optional.of(stopFirst(state, Objects.requireNonNullElse(started, resource)));

@@ -130,6 +130,12 @@ public enum Feature {
     /** An owner reports that a kit has nothing to release. */
     RELEASE_DECLARATIONS(9),
 
+    /** A running resource gets new values of its {@link LiveParameters} at once. */
+    LIVE_PARAMETERS(9),
+
+    /** A pushed kit may have 188 KiB instead of 160. */
+    KITS_OF_188_KIB(9),
+
     /** Nodes report the resources that run there outside of the cluster, and a failover prefers another node. They also report the checks that tell nodes apart. */
     STRAY_RESOURCES(9),
     ;

@@ -67,16 +67,20 @@ class PushCommandsTest {
         var largest = file("web.js", PushRules.LARGEST_KIT);
         refused(push("web", largest), "at most " + PushRules.EARLIER_LARGEST_KIT);
 
-        state = ClusterState.EMPTY;
-        apply(new Command.Form(
-                "test",
-                Timing.DEFAULT,
-                new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER)),
-                0,
-                Feature.LARGER_KITS.level()));
+        form(Feature.LARGER_KITS);
+        assertThat(push("web", file("web.js", PushRules.PREVIOUS_LARGEST_KIT)).refusal())
+                .isNull();
+        refused(push("web", largest), "at most " + PushRules.PREVIOUS_LARGEST_KIT);
 
+        form(Feature.KITS_OF_188_KIB);
         assertThat(push("web", largest).refusal()).isNull();
         refused(push("web", file("web.js", PushRules.LARGEST_KIT + 1)), "at most " + PushRules.LARGEST_KIT);
+    }
+
+    private void form(Feature newest) {
+        state = ClusterState.EMPTY;
+        var members = new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER));
+        apply(new Command.Form("test", Timing.DEFAULT, members, 0, newest.level()));
     }
 
     @Test

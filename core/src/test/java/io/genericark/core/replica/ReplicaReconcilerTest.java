@@ -56,7 +56,7 @@ class ReplicaReconcilerTest {
         var members = new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER));
         accept(new Command.Form("test", Timing.DEFAULT, members, 0, formatLevel));
         members.keySet().forEach(node -> accept(new Command.Join(node, 1)));
-        accept(new Command.CreateResource(Resource.of(DB, "kit", "db", port("1"))));
+        accept(new Command.CreateResource(Resource.of(DB, "postgresql", "db", port("1"))));
         accept(new Command.SetReplication(DB, new ReplicationPolicy(ReplicationPolicy.Mode.ASYNCHRONOUS, 1, 50)));
         accept(new Command.Restore(DB, null));
         var election =
@@ -82,6 +82,33 @@ class ReplicaReconcilerTest {
 
         assertThat(run(DONE)).isEqualTo("Unfollow 1");
         assertThat(run(new ReplicaResult.At(Position.EMPTY))).isEqualTo("Report 2");
+    }
+
+    @Test
+    void bothCopiesGetNewSettingsAtOnceAndKeepTheirOtherParameters() {
+        accept(new Command.SetParameters(DB, new TreeMap<>(Map.of("settings", "a = 1"))));
+        assertThat(state.placementOf(DB).restoredWith()).isEmpty();
+
+        accept(new Command.SetParameters(DB, new TreeMap<>(Map.of("settings", "a = 2", "port", "2"))));
+
+        var inForce = Map.of("settings", "a = 2", "port", "1");
+        assertThat(state.placementOf(DB).restoredWith().get(DB)).isEqualTo(inForce);
+        assertThat(standby.step(state, now + MINUTE))
+                .singleElement()
+                .isInstanceOfSatisfying(ReplicaEffect.Start.class, start -> {
+                    assertThat(start.duty()).isInstanceOf(Duty.Follow.class);
+                    assertThat(start.resource().parametersOn(B)).isEqualTo(inForce);
+                });
+    }
+
+    @Test
+    void newSettingsWaitWhileNodesOfTheEarlierVersionApplyTheSameLog() {
+        state = ClusterState.EMPTY;
+        create(8);
+
+        accept(new Command.SetParameters(DB, new TreeMap<>(Map.of("settings", "a = 1"))));
+
+        assertThat(state.placementOf(DB).restoredWith().get(DB)).isEqualTo(port("1"));
     }
 
     @Test

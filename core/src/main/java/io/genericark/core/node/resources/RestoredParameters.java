@@ -9,6 +9,7 @@ import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.state.LiveParameters;
 import java.util.Objects;
 import java.util.SortedMap;
 
@@ -33,9 +34,10 @@ final class RestoredParameters {
     }
 
     private static SortedMap<String, String> inUse(NodeStep step, Resource resource) {
-        return step.keeps(Safeguard.KEEPS_RESTORED_PARAMETERS)
+        var restored = step.keeps(Safeguard.KEEPS_RESTORED_PARAMETERS)
                 ? Objects.requireNonNullElseGet(step.restoredWith.get(resource.tag()), () -> logged(step, resource))
                 : resource.parametersOn(step.self);
+        return LiveParameters.inForce(step.cluster, resource, step.self, restored);
     }
 
     private static SortedMap<String, String> logged(NodeStep step, Resource resource) {

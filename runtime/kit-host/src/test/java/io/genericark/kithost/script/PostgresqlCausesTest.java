@@ -36,10 +36,12 @@ class PostgresqlCausesTest extends PostgresqlCopies {
                 String before = Files.readString(file);
                 Files.writeString(file, before + error.getKey() + "\n");
 
-                String said = (node == a ? kit.quickCheck(a.context()) : b.follow().warnings()).toString();
+                String said =
+                        (node == a ? kit.quickCheck(a.context()) : b.follow().warnings()).toString();
 
                 assertThat(said)
-                        .contains(file + " has an error in line " + (before.lines().count() + 1) + ": ")
+                        .contains(file + " has an error in line "
+                                + (before.lines().count() + 1) + ": ")
                         .doesNotContain("hunter2");
                 Files.writeString(file, before);
             }

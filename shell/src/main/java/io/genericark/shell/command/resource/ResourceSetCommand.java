@@ -4,6 +4,8 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.state.Feature;
+import io.genericark.core.state.LiveParameters;
 import io.genericark.shell.command.common.CommandSubmitter.Amendment;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.Lookup;
@@ -91,7 +93,16 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
             throw Exit.USAGE.failure("nothing to set: give NAME=VALUE or --policy NAME=VALUE");
         }
         var snapshot = snapshot();
-        var amendments = amendments(Lookup.resource(snapshot, tag));
+        var resource = Lookup.resource(snapshot, tag);
+        var amendments = amendments(resource);
+        var live = NodeParameters.split(parameters).names().stream()
+                .filter(LiveParameters.of(resource)::contains)
+                .findFirst();
+        if (live.isPresent() && !snapshot.state().has(Feature.LIVE_PARAMETERS)) {
+            throw Exit.REFUSED.failure(
+                    "the kit of an earlier version would fail with the parameter {}. Next, when all nodes are upgraded: ark cluster finish-upgrade",
+                    live.get());
+        }
         var changes =
                 amendments.stream().map(amendment -> amendment.of(snapshot)).toList();
         var restart = now && isRestartNeeded(snapshot, changes);
@@ -107,6 +118,9 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
             }
         }
         PasswordHints.of(tag, parameters).forEach(this::printErr);
+        if (live.isPresent()) {
+            printErr("note: each copy checks the new value before it uses it. Next, in a few seconds: ark status");
+        }
         if (restart) {
             var owner = snapshot.state().placementOf(tag).owner();
             return submitter.service(new Command.Restart(tag), wait, l -> Progress.toService(l, tag, owner));

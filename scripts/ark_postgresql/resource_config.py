@@ -1,0 +1,156 @@
+"""The parameters settings and client-rules. Each copy tries a change first, and keeps what it has if PostgreSQL refuses that.
+
+The settings go to DATA.ark/settings.conf, which is read after the user's file. The rules go to the end of pg_hba.conf, which has no
+include before version 16. There they cannot lock the kit or the standbys out. Both may hold passwords, so no program prints them.
+"""
+
+from __future__ import annotations
+
+import time
+
+from ark_postgresql.file_errors import RULE_PROBLEM
+from ark_postgresql.server import quoted, refusal_of
+from ark_postgresql.slots import fingerprint
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from typing import Callable
+    from ark_postgresql.streaming import Status, Streaming
+
+# They name files, which may be elsewhere on each node.
+FILE_SETTINGS = ['include', 'include_dir', 'include_if_exists', 'data_directory', 'config_file', 'hba_file', 'ident_file']
+
+RETRY_SECONDS = 60  # after a refusal: a missing library may have been installed meanwhile
+
+WRITE_PRIVATELY = '(umask 077; exec cat > "$1.$$"); sync "$1.$$"; mv -fT "$1.$$" "$1"'
+
+# Has the program $1 read the line $3 and then the input, load the libraries, and size its memory. For that it locks its directory, so it
+# gets an empty one with the control file of the data $2, and without the certificates.
+TRY_SETTINGS = r"""trial=$(mktemp -d "$2.ark/trial.XXXXXX"); trap 'rm -rf "$trial"' EXIT
+cat > "$trial/settings"; printf '%s\ninclude settings\n' "$3" > "$trial/postgresql.conf"
+: > "$trial/postgresql.auto.conf"; mkdir "$trial/global"; cp "$2/PG_VERSION" "$trial"; cp "$2/global/pg_control" "$trial/global"
+"$1" -C shared_memory_size -D "$trial" -c "data_directory=$trial" -c ssl=off -c wal_level=logical -c lc_messages=C -c log_error_verbosity=terse"""
+
+MARK = '  # client-rules of ark'  # ends each of the kit's lines
+
+# Succeeds if the input is the file $2, and the kit's lines in the file $1.
+HAS_RULES = rf"""rules=$(cat); [ "$rules" = "$(cat "$2")" ] && [ "$rules" = "$(sed -n 's/{MARK}$//p' "$1")" ]"""
+
+# Replaces the kit's lines in the file $1 with the file $2, if that exists. Prints the number of other lines, and whether that was a change.
+PUT_RULES = rf"""file=$(realpath -e "$1"); new=$file.ark-new; trap 'rm -f "$new"' EXIT
+cp -p "$file" "$new"; awk '!/{MARK}$/' "$file" > "$new"; wc -l < "$new"
+[ ! -e "$2" ] || awk '{{ print $0 "{MARK}" }}' "$2" >> "$new"
+cmp -s "$new" "$file" || {{ sync "$new"; mv -f "$new" "$file"; echo changed; }}"""
+
+# The first error after the line %d.
+FIRST_ERROR = f"""select 'line ' || line_number - %d || ': ' || {RULE_PROBLEM} from pg_hba_file_rules as rule
+  where type is null and line_number > %d and coalesce(to_jsonb(rule) ->> 'file_name' = current_setting('hba_file'), true) limit 1"""
+
+
+class ResourceConfig:
+    """For one action."""
+
+    def __init__(self, server: Streaming) -> None:
+        self.server, self.ctx = server, server.ctx
+        self.rules_file = f'{server.own}/client-rules'  # the last that were accepted
+        self.on_trial = f'{server.own}/client-rules.trial'  # names the pg_hba.conf that has rules which are not accepted yet
+        self.has_changed = False
+
+    def prepare_start(self) -> None:
+        """A refusal is reported by the checks that follow."""
+        if rules := self.server.read(self.on_trial):
+            self.put_rules(rules, self.rules_file)
+            self.server.delete(self.on_trial)
+        self.attempt('settings', self.update_settings)
+
+    def apply(self, status: Status) -> None:
+        """On a server that runs. What goes wrong is a warning, because replication does not depend on it."""
+        if not status.reads_kit_file:
+            return
+        problems = [self.attempt('settings', self.update_settings),
+                    self.attempt('client-rules', lambda text: self.update_rules(text, status.rules_file))]
+        if self.has_changed or (self.ctx.exists(self.server.settings_file) and not self.ctx.exists(self.server.both_configs)):
+            self.server.include_settings()
+            self.server.reconfigure(**status.fixed)
+        for problem in filter(None, problems):
+            self.ctx.warn(problem)
+
+    def attempt(self, parameter: str, update: Callable[[str], str]) -> str:
+        try:
+            why = update(self.ctx.param(parameter).rstrip())
+        except self.ctx.KitError as error:
+            if error.kind != 'BROKEN':
+                raise
+            why = str(error)
+        return why and (f'{self.ctx.node} refuses the parameter {parameter}, and keeps the earlier value: {why.rstrip(".")}.'
+                        f' Next: ark resource set {self.ctx.tag} {parameter}=TEXT')
+
+    def refusal(self, parameter: str, text: str, trial: Callable[[], str]) -> str:
+        """Why the trial fails; empty if it does not. A refusal is remembered for a while, because the primary asks every two seconds."""
+        record = f'{self.server.own}/{parameter}.refused'
+        key = f'{fingerprint(text)} {int(time.time()) // RETRY_SECONDS}\n'
+        if (last := self.server.read(record)).startswith(key):
+            return last.removeprefix(key)
+        self.ctx.gate()
+        if why := trial():
+            self.write(record, key + why)
+        else:
+            self.server.delete(record)
+        return why
+
+    def write(self, path: str, text: str) -> None:
+        self.server.must(f'write {path}', self.server.as_user('sh', '-ec', WRITE_PRIVATELY, 'sh', path, text=text))
+
+    def update_settings(self, text: str) -> str:
+        file = self.server.settings_file
+        if not (text or self.ctx.exists(file)) or self.server.as_user('cmp', '-s', '-', file, text=f'{text}\n').ok:
+            return ''
+        if why := self.refusal('settings', text, lambda: self.try_settings(text)):
+            return why
+        self.write(file, f'{text}\n')
+        self.ctx.log.info(f'wrote the parameter settings to {file}')
+        self.has_changed = True
+        return ''
+
+    def try_settings(self, text: str) -> str:
+        server = self.server
+        for number, line in enumerate(text.splitlines(), 1):
+            name = (line.replace('=', ' ').replace("'", ' ').split() or [''])[0].lower()
+            if name in FILE_SETTINGS or name in server.settings():
+                return f"line {number}: {name} is {'only for your own file' if name in FILE_SETTINGS else 'set by the kit'}"
+        answer = server.as_user('sh', '-ec', TRY_SETTINGS, 'sh', server.program('postgres'), server.data,
+                                f'include {quoted(server.users_config())}', text=f'{text}\n')
+        if answer.ok:
+            return ''
+        before, found, after = refusal_of(answer).partition(f' in file "{server.own}/trial.')
+        return f"""{before} in{after.partition('"')[2]}""" if found else before or f'postgres ended with exit code {answer.exit_code}'
+
+    def update_rules(self, text: str, file: str) -> str:
+        if not (text or self.ctx.exists(self.rules_file)) or self.server.as_user('sh', '-c', HAS_RULES, 'sh', file, self.rules_file, text=text).ok:
+            return ''
+        why = self.refusal('client-rules', text, lambda: self.try_rules(text, file))
+        if why and self.put_rules(file, self.rules_file)[1]:  # configuration management may have replaced the file
+            self.has_changed = True
+        return why
+
+    def try_rules(self, text: str, file: str) -> str:
+        """PostgreSQL can only examine the file that it uses. A reload meanwhile would ignore the whole file if it has an error."""
+        server, new = self.server, f'{self.rules_file}.new'
+        self.write(new, text)
+        self.write(self.on_trial, file)
+        others = self.put_rules(file, new)[0]
+        row, error = server.query(FIRST_ERROR % (others, others)) if text else ([], '')
+        why = error or '|'.join(row)
+        if why:
+            self.put_rules(file, self.rules_file)
+        else:
+            self.write(self.rules_file, text)
+            self.ctx.log.info(f'wrote the parameter client-rules to {file}')
+            self.has_changed = True
+        server.delete(self.on_trial, new)
+        return why
+
+    def put_rules(self, file: str, source: str) -> tuple[int, bool]:
+        """Returns the number of other lines, and whether the file has changed."""
+        others, *changed = self.server.must(f'change {file}', self.server.as_user('sh', '-ec', PUT_RULES, 'sh', file, source)).split()
+        return int(others), bool(changed)
