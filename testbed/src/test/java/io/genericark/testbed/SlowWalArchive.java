@@ -56,7 +56,9 @@ final class SlowWalArchive {
                             home, node, servers.data(node), servers.port(node), servers.sockets()));
             push = pgBackRest(node) + " archive-push %p";
         }
-        return "archive_command = '%s'\nrestore_command = '%s'\n".formatted(DELAY + push, fetch(node));
+        // pgBackRest's session is idle while it copies.
+        return "idle_session_timeout = 0\narchive_command = '%s'\nrestore_command = '%s'\n"
+                .formatted(DELAY + push, fetch(node));
     }
 
     private String pgBackRest(NodeId node) {
