@@ -10,7 +10,9 @@
 // With the policy replication=asynchronous, a server always starts as a replica of nothing, and such a server refuses replicas
 // of its own. It becomes the primary only after its data was checked. So a primary that restarts empty cannot empty the others.
 // Redis forgets its replication offset at a restart. So the primary writes its position into the data at every check: into a key (KEY),
-// and into a library of functions (LIBRARY), which neither eviction nor FLUSHALL removes.
+// and into a library of functions (LIBRARY), which neither eviction nor FLUSHALL removes. A replica notes the last one that it has seen.
+//
+// At a planned move, the primary becomes a replica without a restart. So clients wait for no saving or loading, and Redis needs no full copy.
 
 export const kit = {
   summary: 'Redis or Valkey, with replicas or with its data on a shared disk',
@@ -136,7 +138,7 @@ function risk(ctx, info) {
     return `Redis cannot save, and may refuse writes. Next: check the disk, and read ${file(ctx, 'redis.log')}`;
   }
   if (ctx.replication && info.maxmemory !== '0' && info.maxmemory_policy.startsWith('allkeys') && !hasFunctions(ctx)) {
-    return `Redis may evict the key ${KEY}, which would prevent a failover. Next: use Redis 7 or later and allow FUNCTION, or a volatile maxmemory-policy`;
+    return `Redis may evict the key ${KEY}, which can prevent a failover. Next: use Redis 7 or later and allow FUNCTION, or a volatile maxmemory-policy`;
   }
   if (!ctx.param('durable')) return '';
   if (ctx.replication) {
@@ -229,6 +231,7 @@ function run(ctx) {
   return info;
 }
 
+/** Returns whether the server has shut down by itself. */
 function stop(ctx) {
   const deadline = Math.max(ctx.timeLeft() - ctx.param('grace'), 5000);
   for (let round = 0; runs(ctx) && ctx.timeLeft() > deadline; round++) {
@@ -237,6 +240,7 @@ function stop(ctx) {
   }
   if (runs(ctx)) ctx.warn(`Redis did not stop in time and was killed. Next: read ${file(ctx, 'redis.log')}`);
   kill(ctx);
+  return !ctx.exists(file(ctx, 'redis.pid'));
 }
 
 // ---- replication
@@ -246,7 +250,7 @@ const NOWHERE = ['127.0.0.1', '0'];
 /** Holds `offset,term,identity,state`. The state is `final` if no write can have followed, and otherwise `open`. */
 const KEY = 'ark:replication';
 
-/** Has the same mark in a comment. It needs Redis 7, and counts only while the key is missing. */
+/** Has the same mark in a comment. It needs Redis 7. */
 const LIBRARY = 'ark_replication';
 const READ_LIBRARY = ['FUNCTION', 'LIST', 'LIBRARYNAME', LIBRARY, 'WITHCODE'];
 const library = (mark) => `#!lua name=${LIBRARY}\n--[[\n${mark}\n]]\nredis.register_function('${LIBRARY}', function() end)`;
@@ -272,6 +276,9 @@ done
 if [ -d ark-replaced.new ]; then rm -rf ark-replaced; mv ark-replaced.new ark-replaced; fi
 rm -f ark-replication`;
 
+// Prints a checksum that changes with the data files or the configuration in $1.
+const FINGERPRINT = String.raw`cd "$1"; find . -name 'ark-*' -prune -o -type f ! -name 'redis.log*' -printf '%p %i %s %T@\n' | sort | cksum`;
+
 const CAUGHT_UP_BYTES = 16 << 20;
 
 const said = (answer) => (answer.timedOut ? 'no answer' : lines(`${answer.stderr}\n${answer.stdout}`).join('; '));
@@ -287,23 +294,32 @@ function change(ctx, what, command, options = {}) {
   must(ctx, what, { ...answer, ok: answer.stdout.startsWith('OK') });
 }
 
-/** The first mark in a text; null if there is none. */
-function parseMark(text) {
-  const parts = /^(\d+),(\d+),([^,\s]+),(open|final)$/m.exec(text);
-  return parts && { identity: parts[3], epoch: Number(parts[2]), offset: Number(parts[1]), isFinal: parts[4] === 'final' };
+/** The latest mark in a text; null if there is none. A restored key may have an old one, or that of another database than this identity. */
+function parseMark(text, identity = '') {
+  const marks = [...text.matchAll(/^(\d+),(\d+),([^,\s]+),(open|final)$/gm)]
+    .map((parts) => ({ identity: parts[3], epoch: Number(parts[2]), offset: Number(parts[1]), isFinal: parts[4] === 'final' }));
+  const chosen = marks.find((mark) => mark.identity === identity) ?? marks[0];
+  return marks.filter((mark) => mark.identity === chosen.identity).sort((a, b) => b.epoch - a.epoch || b.offset - a.offset)[0] ?? null;
 }
 
-function readMark(ctx) {
-  const answer = ask(ctx, 'GET', KEY);
-  const mark = parseMark(answer.stdout);
-  must(ctx, `read the key ${KEY}`, { ...answer, ok: answer.ok && (mark || !answer.stdout.trim()) });
-  return mark ?? parseMark(ask(ctx, ...READ_LIBRARY).stdout);
+const markText = (mark) => `${mark.offset},${mark.epoch},${mark.identity},open`;
+const positionOf = ({ identity, epoch, offset }) => ({ identity, epoch, offset });
+
+/** Names a replica's stream of writes. While that stays the same, its data only advances. Before a full copy, Redis drops its backlog. */
+const streamOf = (info) => (info.repl_backlog_active === '1' ? `${info.run_id} ${info.master_replid}` : '');
+
+function readMark(ctx, record, info) {
+  const answer = sendLines(ctx, [`GET ${KEY}`, READ_LIBRARY.join(' ')]);
+  const key = answer.stdout.split('\n')[0];
+  must(ctx, `read the key ${KEY}`, { ...answer, ok: answer.ok && (parseMark(key) || !key.trim()) });
+  const seen = record?.stream && record.stream === streamOf(info) ? record.seen : '';
+  return parseMark(`${answer.stdout}\n${seen}`, record?.identity);
 }
 
 /** What the server of a node says about its replication, and its mark. */
-function survey(ctx, node) {
-  const answer = call(ctx, place(ctx, node), [], { input: `INFO replication\nGET ${KEY}\n${READ_LIBRARY.join(' ')}\n`, timeout: 2000 });
-  return { node, answer, its: fields(answer.stdout), mark: parseMark(answer.stdout) };
+function survey(ctx, node, at = place(ctx, node)) {
+  const answer = call(ctx, at, [], { input: `INFO replication\nGET ${KEY}\n${READ_LIBRARY.join(' ')}\n`, timeout: 2000 });
+  return { node, answer, its: fields(answer.stdout), mark: parseMark(answer.stdout, ctx.replication.floor?.identity) };
 }
 
 /** The members that follow this primary. They may know it by another address. */
@@ -317,7 +333,8 @@ const asLine = (command) => command.map((word) => `"${word}"`).join(' ');
 
 /**
  * What this node knows even if its data is lost: the identity, and on a primary or former primary its term, its offset and the
- * counters of its last check. Null if the data has never been replicated.
+ * counters of its last check. A replica has the mark that it has last `seen` in its `stream`. A primary that has shut down has the
+ * fingerprint of the `files` that hold its final offset. Null if the data has never been replicated.
  */
 function readRecord(ctx) {
   if (!ctx.exists(file(ctx, 'ark-replication'))) return null;
@@ -361,16 +378,21 @@ function writeMark(ctx, record, info) {
   const mark = parseMark(answer.stdout);
   if (!mark) throw new ctx.KitError('TRANSIENT', `cannot write the key ${KEY}: ${said(answer)}`);
   // If Redis refuses this for its memory or its replicas, it also refuses the writes of clients. The check warns of other causes.
-  ask(ctx, 'FUNCTION', 'LOAD', 'REPLACE', library(`${mark.offset},${mark.epoch},${mark.identity},open`));
+  ask(ctx, 'FUNCTION', 'LOAD', 'REPLACE', library(markText(mark)));
   writeRecord(ctx, { identity: mark.identity, term: mark.epoch, offset: mark.offset, counters: counters(info) });
-  return { identity: mark.identity, epoch: mark.epoch, offset: mark.offset };
+  return positionOf(mark);
+}
+
+function leastReplicas(ctx) {
+  const setting = ask(ctx, 'CONFIG', 'GET', 'min-replicas-to-write');
+  const least = lines(setting.stdout)[1];
+  must(ctx, 'read min-replicas-to-write', { ...setting, ok: /^\d+$/.test(least) });
+  return least;
 }
 
 /** Runs a command despite min-replicas-to-write, which stays in force for clients. A server whose memory is full queues nothing. */
 function withoutReplicas(ctx, info, command) {
-  const setting = ask(ctx, 'CONFIG', 'GET', 'min-replicas-to-write');
-  const least = lines(setting.stdout)[1];
-  must(ctx, 'read min-replicas-to-write', { ...setting, ok: /^\d+$/.test(least) });
+  const least = leastReplicas(ctx);
   const transaction = ['MULTI', 'CONFIG SET min-replicas-to-write 0', asLine(command), `CONFIG SET min-replicas-to-write ${least}`, 'EXEC'];
   const answer = sendLines(ctx, transaction);
   if (!/^OOM /m.test(answer.stdout)) return answer;
@@ -392,7 +414,7 @@ function stopReplicated(ctx) {
   const { health, info } = examine(ctx);
   if (info && info.aof_enabled !== '1') ask(ctx, 'CONFIG', 'SET', 'save', '3600 1');
   if (health === 'unanswered') kill(ctx);
-  stop(ctx);
+  return stop(ctx);
 }
 
 /**
@@ -406,6 +428,7 @@ function stopPrimary(ctx) {
   const replicas = followers(ctx, info).map(({ node }) => node);
   const givesUpSaving = replicas.length > 0 && refusesWrites(ctx, info);
   const givesUpAof = givesUpSaving && info.aof_last_write_status !== 'ok';
+  const least = ctx.move && 'min_slaves_good_slaves' in info ? leastReplicas(ctx) : '';
   const lifted = ['min_slaves_good_slaves' in info && 'min-replicas-to-write 0', givesUpSaving && 'stop-writes-on-bgsave-error no',
     givesUpAof && 'appendonly no'].filter(Boolean);
   const answer = sendLines(ctx, ['CONFIG SET maxmemory 0', 'MULTI', ...lifted.map((setting) => `CONFIG SET ${setting}`),
@@ -414,11 +437,31 @@ function stopPrimary(ctx) {
   if (!final) ctx.warn(`cannot write the final position: ${said(answer)}`);
   if (final && awaitReplicas(ctx, replicas, final)) {
     if (givesUpSaving) return kill(ctx);
+    if (ctx.move && demote(ctx, info, least)) return;
     ask(ctx, 'CONFIG', 'SET', 'shutdown-timeout', '0'); // Redis 7 would wait for replicas outside the cluster
   } else if (givesUpAof) {
     ask(ctx, 'CONFIG', 'SET', 'appendonly', 'yes');
   }
-  stopReplicated(ctx);
+  if (stopReplicated(ctx) && final && !givesUpSaving) writeRecord(ctx, { ...record, offset: final.offset, files: fingerprint(ctx) });
+}
+
+const fingerprint = (ctx) => asUser(ctx, ['sh', '-ec', FINGERPRINT, 'sh', ctx.param('data-directory')]).stdout.trim();
+
+/**
+ * Turns the paused primary into a replica of nothing, with the settings that it had. Its clients are disconnected, so that they find
+ * the next primary. The writes stay held until it refuses them. False if any step has failed.
+ */
+function demote(ctx, before, leastReplicasBefore) {
+  const areAccepted = (commands) => {
+    const answers = lines(sendLines(ctx, commands).stdout);
+    return answers.length === commands.length && answers.every((answer) => /^(OK|\d+)$/.test(answer));
+  };
+  const restored = ['replica-read-only yes', 'replica-serve-stale-data yes', `maxmemory ${before.maxmemory}`,
+    ...leastReplicasBefore ? [`min-replicas-to-write ${leastReplicasBefore}`] : []].map((setting) => `CONFIG SET ${setting}`);
+  const isDemoted = areAccepted([`REPLICAOF ${NOWHERE.join(' ')}`, ...restored, 'CLIENT KILL TYPE normal', 'CLIENT KILL TYPE pubsub'])
+    && areAccepted(['CLIENT UNPAUSE']);
+  if (isDemoted && before.aof_enabled !== '1') ask(ctx, 'BGSAVE', 'SCHEDULE'); // in case no node takes over
+  return isDemoted;
 }
 
 /** Whether any of these members has the final mark, after up to 10 s for all of them. */
@@ -454,10 +497,18 @@ function detach(ctx) {
 
 /** @returns {ark.CopyPosition | 'empty'} */
 export function position(ctx) {
+  const record = readRecord(ctx);
+  const isAsItWasLeft = record?.files && signal(ctx, '0').length === 0 && record.files === fingerprint(ctx);
+  return isAsItWasLeft ? { identity: record.identity, epoch: record.term, offset: record.offset } : loadedPosition(ctx);
+}
+
+/** @returns {ark.CopyPosition | 'empty'} */
+function loadedPosition(ctx) {
   runReplica(ctx);
   const info = detach(ctx);
-  const [mark, record] = [readMark(ctx), readRecord(ctx)];
-  if (mark) return { identity: mark.identity, epoch: mark.epoch, offset: mark.offset + (hasUnmarkedWrites(mark, record) ? 1 : 0) };
+  const record = readRecord(ctx);
+  const mark = readMark(ctx, record, info);
+  if (mark) return { ...positionOf(mark), offset: mark.offset + (hasUnmarkedWrites(mark, record) ? 1 : 0) };
   if (!record && !hasKeys(info)) return 'empty';
   return { identity: (record ?? newRecord(ctx)).identity, epoch: 0, offset: 0 };
 }
@@ -468,7 +519,7 @@ function promote(ctx) {
   requireAsynchronous(ctx);
   const { create, floor, term } = ctx.replication;
   if (examine(ctx).info?.role === 'master' && readRecord(ctx)?.term === term) return;
-  const mine = position(ctx);
+  const mine = loadedPosition(ctx);
   if (mine === 'empty' && !create) throw new ctx.KitError('DENIED', `${ctx.param('data-directory')} holds no Redis data`);
   if (floor && mine !== 'empty' && (mine.identity !== floor.identity || mine.epoch < floor.epoch || mine.offset < floor.offset)) {
     throw new ctx.KitError('DENIED', `the data in ${ctx.param('data-directory')} has changed since it was chosen, and lacks writes`);
@@ -493,7 +544,7 @@ function recoverPrimary(ctx) {
   const info = run(ctx);
   if (info.role === 'master' && refusesWrites(ctx, info)) throw new ctx.KitError('BROKEN', cannotSave(ctx));
   if (info.role === 'master') return;
-  const mark = readMark(ctx);
+  const mark = readMark(ctx, record, info);
   if (info.master_port !== NOWHERE[1] || info.aof_enabled !== '1' || mark?.epoch !== record.term || mark.offset < record.offset) {
     throw new ctx.KitError('BROKEN', 'Redis has restarted without its latest writes, so it must not be the primary');
   }
@@ -506,8 +557,9 @@ export function lead(ctx) {
   const { info, reason } = examine(ctx);
   if (info?.role !== 'master') throw new ctx.KitError('TRANSIENT', reason ?? 'the server here is a replica');
   // Without a new mark, Redis's own offsets tell which replicas have everything.
-  const last = refusesWrites(ctx, info) ? readMark(ctx) : null;
-  const mine = last ? { identity: last.identity, epoch: last.epoch, offset: last.offset } : writeMark(ctx, readRecord(ctx) ?? newRecord(ctx), info);
+  const record = readRecord(ctx) ?? newRecord(ctx);
+  const last = refusesWrites(ctx, info) ? readMark(ctx, record, info) : null;
+  const mine = last ? positionOf(last) : writeMark(ctx, record, info);
   const standbys = followers(ctx, info).flatMap(({ node, its, mark }) => {
     if (mark?.identity !== mine.identity || mark.epoch !== mine.epoch) return [];
     if (last && Number(its.slave_repl_offset) < Number(info.master_repl_offset)) return [];
@@ -543,11 +595,12 @@ export function follow(ctx) {
   let info = runReplica(ctx);
   const record = readRecord(ctx);
   if (follows(ctx, info, ctx.owner) && record && !record.term) {
+    noteMark(ctx, record, info);
     const warning = pendingRestart(ctx);
     return warning ? ctx.warn(warning) : undefined;
   }
   if (!pointsAt(ctx, info, ctx.owner)) {
-    const mark = readMark(ctx);
+    const mark = readMark(ctx, record, info);
     if (mark ? mark.identity !== floor.identity : hasKeys(info) && record?.identity !== floor.identity) {
       throw new ctx.KitError('BROKEN', `${ctx.param('data-directory')} holds another database. Next, to replace it and keep its files in`
         + ` ${file(ctx, 'ark-replaced')}: ark data rebuild ${ctx.tag} ${ctx.node}`);
@@ -568,7 +621,17 @@ export function follow(ctx) {
     if (!rebuild) throw error;
     return ctx.warn(error.message); // a failure would repeat the rebuild, and that would delete the replaced files
   }
-  writeRecord(ctx, { identity: floor.identity });
+  noteMark(ctx, writeRecord(ctx, { identity: floor.identity }), info);
+}
+
+/** Clients can delete or replace both of the marks in the data. The position then falls back to this note. */
+function noteMark(ctx, record, info) {
+  const { mark, its } = survey(ctx, ctx.node, local(ctx));
+  const isOfPrimary = mark?.identity === record.identity && mark.epoch === ctx.replication.term && its.master_replid === info.master_replid;
+  const stream = streamOf(info);
+  if (isOfPrimary && (record.stream !== stream || parseMark(record.seen).offset < mark.offset)) {
+    writeRecord(ctx, { identity: record.identity, stream, seen: markText(mark) });
+  }
 }
 
 function unreachable(ctx, why) {
@@ -587,7 +650,9 @@ function keepDiscarded(ctx) {
   ctx.warn(report);
 }
 
-export const unfollow = stopReplicated;
+export function unfollow(ctx) {
+  stopReplicated(ctx);
+}
 
 // What a primary needs. Redis checks a command's name and permission when it queues it, and with these arguments it would do nothing.
 const NEEDED = ['REPLICAOF none none', 'CONFIG SET none none', 'CONFIG GET none', 'CLIENT PAUSE none', `EVAL "return 0" 1 ${KEY}`, `GET ${KEY}`];

@@ -14,6 +14,24 @@ LONG_WRITE = f"""select id, time, {VERB} as verb {CLIENTS} and time >= {LONG_SEC
     or id in (select trx_mysql_thread_id from information_schema.innodb_trx where trx_rows_modified > 0))
   order by time_ms desc limit 1"""
 
+# Writes dirty pages for as long as they become fewer, up to a minute. The server restores the setting by itself, also if this action is cancelled.
+DIRTY_PAGES = "(select cast(variable_value as signed) from information_schema.global_status where variable_name = 'INNODB_BUFFER_POOL_PAGES_DIRTY')"
+FLUSH_PAGES = f"""delimiter //
+begin not atomic
+  declare usual double default @@innodb_max_dirty_pages_pct;
+  declare usual_mark double default @@innodb_max_dirty_pages_pct_lwm;
+  declare earlier, rounds, dirty bigint default 0;
+  set dirty = {DIRTY_PAGES}, earlier = 2 * dirty;
+  if dirty > 1000 and usual > 0 then
+    set global innodb_max_dirty_pages_pct_lwm = 0; set global innodb_max_dirty_pages_pct = 0;
+    while dirty > 1000 and dirty < earlier and rounds < 30 do
+      do sleep(2); set earlier = dirty, rounds = rounds + 1; set dirty = {DIRTY_PAGES};
+    end while;
+    set global innodb_max_dirty_pages_pct = usual; set global innodb_max_dirty_pages_pct_lwm = usual_mark;
+  end if;
+end//
+"""
+
 
 class Move(Replicated):
     """A primary that does not answer refuses nothing."""
@@ -23,6 +41,14 @@ class Move(Replicated):
         if write := self.ask(LONG_WRITE).fields:
             raise self.ctx.KitError('TRANSIENT', f"session {write['id']} has been running {write['verb']} for {write['time']} s, and clients would"
                                                  f" wait for its rollback. Next: wait for it, or in MariaDB there: KILL {write['id']};")
+        self.shorten_shutdown()
+
+    def shorten_shutdown(self) -> None:
+        """Clients wait while the shutdown writes the dirty pages, and while the final position is read from the last binary log."""
+        for what, sql, timeout in (('write its dirty pages', FLUSH_PAGES, 70000), ('begin a new binary log', 'flush local binary logs', 5000)):
+            answer = self.ask(sql, timeout)
+            if not answer.ok:
+                self.ctx.log.warn(f'the move may take longer, because MariaDB did not {what}: {answer.error}')
 
     def prepare_target(self) -> None:
         self.refuse_backup()

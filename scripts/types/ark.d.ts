@@ -217,7 +217,7 @@ declare namespace ark {
     readonly lastOwnerStopped: number | null;
     readonly cause: 'start' | 'restart' | 'switchover' | 'failover';
     readonly replication: Replication | null;
-    /** In prepareMove: the part of this node, and the name of the other one. */
+    /** In prepareMove, and in the remove of a primary that may go on as a replica: the part of this node, and the name of the other one. */
     readonly move: { readonly side: 'owner' | 'target'; readonly peer: string } | null;
     readonly parameters: Readonly<Record<string, any>>;
     param(name: string): any;

@@ -86,9 +86,10 @@ public interface KitContext {
     }
 
     /**
-     * The move that is being prepared.
+     * The move that is being prepared. Since 0.6.0, also the move for which a {@linkplain Replicable primary} is removed, if that may go on
+     * as a standby.
      *
-     * @return empty outside of {@link MovePreparation#prepareMove}
+     * @return empty outside of {@link MovePreparation#prepareMove} and of such a remove
      * @since 0.4.0
      */
     default Optional<MovePreparation.Move> move() {

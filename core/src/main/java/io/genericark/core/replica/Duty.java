@@ -4,8 +4,11 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.replication.Acknowledgers;
+import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.MembershipState;
+import java.util.Optional;
 
 /**
  * What the replicated state asks of a node's copy of a database: to lead, follow, report its position, stop, or wait. When its duty
@@ -32,6 +35,23 @@ public sealed interface Duty {
 
     /** The copy is the primary, and waits for these acknowledgers. */
     record Lead(long term, Acknowledgers acknowledgers) implements Duty {}
+
+    /**
+     * The target of a planned move for which the primary is being removed, if that copy may keep running as a standby. It may not if its
+     * node is about to kill it, or if other parameters await its next start. Empty for synchronous replication, where {@code ark data
+     * restart} relies on the move to restart the primary.
+     */
+    static Optional<NodeId> successor(ClusterState state, Tag tag) {
+        var placement = state.placementOf(tag);
+        var owner = placement.owner() == null ? null : state.nodes().get(placement.owner());
+        var mayGoOn = state.replicationOf(tag).policy().mode() == ReplicationPolicy.Mode.ASYNCHRONOUS
+                && placement.phase() == Phase.RELEASING
+                && owner != null
+                && owner.presence() == MembershipState.JOINED
+                && !owner.id().equals(placement.next())
+                && !placement.restoredWith().containsKey(tag);
+        return mayGoOn ? Optional.ofNullable(placement.next()) : Optional.empty();
+    }
 
     static Duty of(ClusterState state, Tag tag, NodeId self) {
         var resource = state.resources().get(tag);

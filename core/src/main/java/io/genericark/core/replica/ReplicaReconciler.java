@@ -3,6 +3,7 @@ package io.genericark.core.replica;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
 import io.genericark.core.replication.CopyRestart;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.PositionAnswer;
@@ -136,8 +137,13 @@ public final class ReplicaReconciler {
     }
 
     private void take(Duty next, ClusterState state, long now) {
-        if (self.equals(state.placementOf(tag).owner())) {
-            started = null; // restore and remove are responsible for it now
+        var placement = state.placementOf(tag);
+        if (self.equals(placement.owner())) {
+            if (Duty.successor(state, tag).isPresent()) {
+                started = state.resources().get(tag); // its remove may leave a standby
+            } else if (placement.phase() != Phase.RELEASING) {
+                started = null; // restore and remove are responsible for it now
+            }
         }
         if (next.equals(duty)) {
             return;

@@ -112,6 +112,32 @@ class ReplicaReconcilerTest {
     }
 
     @Test
+    void aPrimaryThatAMoveMayLeaveRunningIsStoppedWithItsResource() {
+        var primary = new ReplicaReconciler(DB, A, 1);
+        accept(new Command.Switchover(DB, B, "", KitOverride.KITS));
+        assertThat(Duty.successor(state, DB)).contains(B);
+        assertThat(primary.step(state, now)).isEmpty();
+
+        accept(new Command.Remove(DB));
+        assertThat(primary.step(state, now)).isEmpty();
+        accept(new Command.Released(A, 1, epoch(), DB));
+
+        assertThat(primary.step(state, now))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        ReplicaEffect.Start.class,
+                        start -> assertThat(start.duty()).isEqualTo(new Duty.Unfollow()));
+    }
+
+    @Test
+    void aPrimaryWithOutdatedParametersMayNotKeepRunning() {
+        accept(new Command.SetParameters(DB, port("2")));
+        accept(new Command.Switchover(DB, B, "", KitOverride.KITS));
+
+        assertThat(Duty.successor(state, DB)).isEmpty();
+    }
+
+    @Test
     void aStandbyThatKeepsFailingTakesCorrectedParameters() {
         accept(new Command.SetParameters(DB, port("2")));
         for (var attempt = 0; attempt < 3; attempt++) {

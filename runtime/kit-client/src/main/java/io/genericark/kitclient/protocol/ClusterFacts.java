@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param replication empty unless the resource has a replication policy
  * @param replica for {@link KitAction#WATCH_REPLICA}, this node's copy of the database that the resource depends on
- * @param target for {@link KitAction#PREPARE_MOVE}, the node that the resource is to move to
+ * @param target for {@link KitAction#PREPARE_MOVE} and the remove of a primary, the node that the resource is to move to
  * @param lostNodes the hosts of each lost node of the resource
  * @param timeouts those of the resource's policy; empty outside of a cluster
  * @param lastOwnerStopped when the resource was taken out of service on its last owner

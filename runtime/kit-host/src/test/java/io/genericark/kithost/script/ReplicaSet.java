@@ -65,12 +65,16 @@ final class ReplicaSet {
 
     /** Calls prepareMove. */
     static void prepareMove(RecoveryKit kit, KitContext ctx, MovePreparation.Side side) throws KitException {
-        ((MovePreparation) kit).prepareMove((KitContext) Proxy.newProxyInstance(
+        ((MovePreparation) kit).prepareMove(moving(ctx, side));
+    }
+
+    private static KitContext moving(KitContext ctx, MovePreparation.Side side) {
+        return (KitContext) Proxy.newProxyInstance(
                 KitContext.class.getClassLoader(),
                 new Class<?>[] {KitContext.class},
                 (_, method, arguments) -> method.getName().equals("move")
                         ? Optional.of(new MovePreparation.Move(side, "peer"))
-                        : invoke(ctx, method, arguments)));
+                        : invoke(ctx, method, arguments));
     }
 
     private static @Nullable Object invoke(KitContext ctx, Method method, @Nullable Object @Nullable [] arguments)
@@ -205,6 +209,11 @@ final class ReplicaSet {
                 kitOf(node),
                 on(node),
                 owner.orElseThrow().equals(node) ? MovePreparation.Side.OWNER : MovePreparation.Side.TARGET);
+    }
+
+    /** Removes a primary that may go on as a standby. */
+    void removeForMove(String node) throws Exception {
+        kitOf(node).remove(moving(on(node), MovePreparation.Side.OWNER));
     }
 
     void rebuild(String node) throws Exception {

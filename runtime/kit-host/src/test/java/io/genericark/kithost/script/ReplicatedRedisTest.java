@@ -96,6 +96,88 @@ class ReplicatedRedisTest {
     }
 
     @Test
+    void aSwitchoverNeitherRestartsNorCopiesAndLosesNothing() throws Exception {
+        begin(AOF + "maxmemory 100mb\n");
+        long process = Services.pid(root.resolve(A + "/redis.pid"));
+
+        load.during(() -> client(A), () -> set.removeForMove(A));
+
+        assertThat(ask(A, "SET", "late", "write")).startsWith("READONLY");
+        assertThat(kit.quickCheck(set.on(A))).isInstanceOf(Health.Failed.class);
+        assertThat(set.position(B)).isEqualTo(set.position(A));
+        set.promote(B, 0);
+        settle(B, A);
+        assertThat(Services.pid(root.resolve(A + "/redis.pid"))).isEqualTo(process);
+        assertThat(ask(B, "INFO", "stats")).contains("sync_full:0", "sync_partial_ok:1");
+        assertThat(ask(A, "CONFIG", "GET", "maxmemory")).isEqualTo("maxmemory\n104857600\n");
+        assertThat(ask(A, "CONFIG", "GET", "min-replicas-to-write")).endsWith("\n1\n");
+    }
+
+    @Test
+    void aSwitchoverThatFailsLosesNothingEvenWithoutAnAof() throws Exception {
+        begin("");
+        load.during(() -> client(A), () -> set.removeForMove(A));
+        set.kill(B);
+        set.promote(A, 0);
+        settle(A, B);
+
+        Files.delete(root.resolve(A + "/dump.rdb"));
+        load.during(() -> client(A), () -> set.removeForMove(A));
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(root.resolve(A + "/dump.rdb")));
+        set.kill(A, B);
+        set.promote(A, 0);
+        settle(A, B);
+
+        set.kill(B);
+        ask(A, "CONFIG", "SET", "min-replicas-to-write", "0");
+        load.during(() -> client(A), () -> set.removeForMove(A));
+        set.kill(A);
+        set.promote(A, 0);
+        settle(A, B);
+    }
+
+    @Test
+    void aPrimaryThatHasShutDownTellsItsPositionWithoutLoadingUnlessItsFilesHaveChanged() throws Exception {
+        begin(AOF);
+        load.during(() -> client(A), () -> kit.remove(set.on(A)));
+
+        assertThat(set.position(A)).isEqualTo(set.position(B));
+        assertThat(root.resolve(A + "/redis.pid")).doesNotExist();
+
+        Services.run("root", List.of("rm", "-r", root.resolve(A + "/appendonlydir").toString()));
+        assertThat(set.position(A).epoch()).isZero();
+    }
+
+    @Test
+    void neitherARestoredKeyNorTheLossOfBothMarksTakesThePosition() throws Exception {
+        begin(AOF);
+        String old = ask(A, "GET", "ark:replication").strip();
+        set.removeForMove(A);
+        set.promote(B, 0);
+        settle(B, A);
+        for (String restored : List.of(old, "999999999,99,another,open")) {
+            Position last = set.lead().position();
+            ask(B, "SET", "ark:replication", restored);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> ask(A, "GET", "ark:replication").contains(restored));
+            assertThat(set.position(A)).isEqualTo(last);
+            settle(B, A);
+        }
+
+        Position seen = set.lead().position();
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> ask(A, "GET", "ark:replication").startsWith(seen.offset() + ","));
+        set.follow(A);
+        ask(B, "FUNCTION", "FLUSH");
+        ask(B, "FLUSHALL");
+        await().atMost(Duration.ofMinutes(1)).until(() -> ask(A, "DBSIZE").equals("0\n"));
+        set.kill(B);
+
+        assertThat(set.position(A)).isEqualTo(seen);
+        set.promote(A, 0);
+    }
+
+    @Test
     void aServerThatRefusesFunctionsIsSwitchedOverAndFailedOver() throws Exception {
         begin(AOF + "rename-command FUNCTION \"\"\n");
 

@@ -8,6 +8,7 @@ import io.genericark.config.HostPort;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.LastOwner;
+import io.genericark.core.placement.Phase;
 import io.genericark.core.replica.Duty;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.Standby;
@@ -49,11 +50,17 @@ final class KitFacts {
                         ? Optional.of(replication(settings, state, resource))
                         : Optional.empty(),
                 replica(settings.self(), state, resource),
-                PlannedMoves.target(state, tag).map(NodeId::value),
+                target(state, tag).map(NodeId::value),
                 check(state, resource),
                 lostNodes(settings, state, resource),
                 Optional.of(timeouts(resource.policy())),
                 ended(state, tag, LastOwner.Ending.STOPPED));
+    }
+
+    private static Optional<NodeId> target(ClusterState state, Tag tag) {
+        return state.placementOf(tag).phase() == Phase.RELEASING && state.replicationOf(tag).isOn()
+                ? Duty.successor(state, tag)
+                : PlannedMoves.target(state, tag);
     }
 
     static CheckFacts check(ClusterState state, Resource resource) {

@@ -5,6 +5,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.RestartCopy;
 import io.genericark.core.command.Command.Switchover;
+import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.Standby;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.CommandSubmitter;
@@ -78,7 +79,8 @@ public final class DataRestartCommand extends Subcommand implements Callable<Int
                     again.add(node);
                 }
             }
-            if (!again.isEmpty()) {
+            // the kit of an asynchronous primary may keep it running through the switchover
+            if (!again.isEmpty() || before.state().replicationOf(tag).policy().mode() == ReplicationPolicy.Mode.ASYNCHRONOUS) {
                 again.add(primary);
             }
             switchOver(primary, move);
