@@ -4,6 +4,7 @@ This file has the parameters and the actions. To adapt the kit, copy it together
 
   ark_mariadb/server.py        starts, stops and queries one server
   ark_mariadb/settings.py      what awaits a restart
+  ark_mariadb/option_file.py   where a configuration has an error
   ark_mariadb/shared_disk.py   one data directory that moves
   ark_mariadb/gtid.py          compares positions
   ark_mariadb/peer.py          the settings and status of replication
@@ -12,6 +13,7 @@ This file has the parameters and the actions. To adapt the kit, copy it together
   ark_mariadb/transfer.py        how mariadb-backup gets from the primary to a replica
   ark_mariadb/replicated.py    the policy replication: the position of a copy
   ark_mariadb/terms.py           the primaries that have written the data
+  ark_mariadb/limits.py          the set-ups that the preflight warns of
   ark_mariadb/slave_pos.py       what a replica has applied, after a dump was restored
   ark_mariadb/relay_log.py       what a replica has received and not applied
   ark_mariadb/divergence.py      what a replica has logged by itself

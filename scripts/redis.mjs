@@ -190,6 +190,34 @@ function pendingRestart(ctx) {
     + ` Next: ark ${ctx.replication ? 'data' : 'resource'} restart ${ctx.tag}`;
 }
 
+// Prints "FILE, line N" for the line $2 with the text on the input, in the configuration in $1 or a file that it includes.
+const LOCATE = String.raw`
+cd "$1"; number=$2; text=$(cat)
+search() {
+  case $(sed -n "$number"p "$1") in *"$text"*) echo "$(realpath -s "$1"), line $number"; exit;; esac
+  [ "$2" = 5 ] || for included in $(sed -n 's/^[[:space:]]*include[[:space:]]//ip' "$1" | tr -d "\"'"); do search "$included" $(($2 + 1)); done
+}
+search redis.conf 0`;
+
+/**
+ * Why Redis refuses its configuration, with the file and line; empty if it does not. Redis has no option to test one, so it gets a last
+ * line that it must refuse. It then ends before it has touched any data. The faulty line is not quoted, because it may hold a password.
+ */
+function configError(ctx) {
+  const directory = ctx.param('data-directory');
+  const { stderr } = ctx.exec([program(ctx), file(ctx, 'redis.conf'), '--port', 'ark-test'], { user: user(ctx), cwd: directory, timeout: 5000 });
+  const [, number, text, why] = /at line (\d+)\n>>> '(.*)'\n(.*)/.exec(stderr) ?? [];
+  if (!number) return lines(stderr).find((line) => /error/i.test(line)) ?? '';
+  if (text.includes('ark-test')) return '';
+  return `${asUser(ctx, ['sh', '-c', LOCATE, 'sh', directory, number], text).stdout.trim() || `${file(ctx, 'redis.conf')}, line ${number}`}: ${why}`;
+}
+
+/** A warning about what has changed in the configuration since the start; empty if there is nothing to say. */
+function changes(ctx) {
+  const error = configError(ctx);
+  return error ? `Redis would not start again on ${ctx.node}: ${error}. Next: correct the file` : pendingRestart(ctx);
+}
+
 /** Whether the server itself runs, and not only a child of it. */
 const runs = (ctx) => signal(ctx, '0').includes((ctx.readFile(file(ctx, 'redis.pid')) ?? '').trim());
 
@@ -206,7 +234,7 @@ function start(ctx) {
   ctx.gate();
   const started = ctx.exec([program(ctx), file(ctx, 'redis.conf'), ...options], { user: user(ctx), cwd: directory, shared: !!ctx.replication });
   if (!started.ok) {
-    throw new ctx.KitError('DENIED', `Redis did not start: ${lines(started.stderr).slice(-2).join(': ')}. Next: check ${file(ctx, 'redis.conf')}`);
+    throw new ctx.KitError('DENIED', `Redis did not start: ${configError(ctx) || lines(started.stderr).at(-1)}. Next: check ${file(ctx, 'redis.conf')}`);
   }
 }
 
@@ -489,6 +517,7 @@ function detach(ctx) {
     const info = run(ctx);
     if (info.master_port === NOWHERE[1]) return info;
     ctx.gate();
+    ask(ctx, 'CONFIG', 'SET', 'replica-serve-stale-data', 'yes'); // or it would not tell its position
     const answer = ask(ctx, 'REPLICAOF', ...NOWHERE);
     if (!/^(OK|LOADING)/.test(answer.stdout)) throw new Error(said(answer));
     return null;
@@ -577,8 +606,21 @@ const follows = (ctx, info, node) => pointsAt(ctx, info, node) && info.master_li
 
 /** Whether replicas have a user and a password of their own. The parameter password is that of the user default. */
 function hasOwnLogin(ctx) {
-  const setting = (name) => lines(ask(ctx, 'CONFIG', 'GET', name).stdout)[1];
-  return (setting('masteruser') ?? 'default') !== 'default' && !!setting('masterauth');
+  return (settingOf(ctx, 'masteruser') ?? 'default') !== 'default' && !!settingOf(ctx, 'masterauth');
+}
+
+const settingOf = (ctx, name) => lines(ask(ctx, 'CONFIG', 'GET', name).stdout)[1];
+const isLoopback = (address) => /^-?(127\.|::1$|localhost$)/.test(address);
+
+/** A warning for a replica that follows, although the primary cannot ask it how far. */
+function hidden(ctx) {
+  const { address } = place(ctx, ctx.node);
+  if (isLoopback(address) || /^PONG/.test(call(ctx, place(ctx, ctx.node), ['PING'], { timeout: 2000 }).stdout)) return '';
+  const bound = settingOf(ctx, 'bind');
+  const cause = bound?.split(' ').every(isLoopback) ? `bind ${bound}`
+    : !ctx.param('password') && settingOf(ctx, 'protected-mode') === 'yes' && 'protected-mode without a password';
+  return cause ? `${cause} keeps the other nodes from ${address}, so there is no failover to ${ctx.node}.`
+    + ` Next: correct it with CONFIG SET, and in ${file(ctx, 'redis.conf')}` : '';
 }
 
 export function follow(ctx) {
@@ -596,7 +638,7 @@ export function follow(ctx) {
   const record = readRecord(ctx);
   if (follows(ctx, info, ctx.owner) && record && !record.term) {
     noteMark(ctx, record, info);
-    const warning = pendingRestart(ctx);
+    const warning = [changes(ctx), hidden(ctx)].filter(Boolean).join('. ');
     return warning ? ctx.warn(warning) : undefined;
   }
   if (!pointsAt(ctx, info, ctx.owner)) {
@@ -643,7 +685,7 @@ function keepDiscarded(ctx) {
   const kept = file(ctx, 'ark-discarded');
   ctx.waitUntil(() => fields(ask(ctx, 'INFO', 'persistence').stdout).rdb_bgsave_in_progress === '0', { what: 'the end of a snapshot' });
   change(ctx, 'save the data of the former primary', ['SAVE'], { timeout: ctx.timeLeft() });
-  const snapshot = lines(ask(ctx, 'CONFIG', 'GET', 'dbfilename').stdout)[1];
+  const snapshot = settingOf(ctx, 'dbfilename');
   must(ctx, `write ${kept}`, asUser(ctx, ['ln', '-fT', file(ctx, snapshot), kept]));
   const report = `this former primary may have had writes that ${ctx.owner} lacks; its data is kept as a snapshot in ${kept}`;
   ctx.log.warn(report);
@@ -667,7 +709,13 @@ function obstacle(ctx) {
   return refusal ? `Redis refuses a command of the promotion: ${refusal}. Next: remove its rename-command, or allow it for the user default` : '';
 }
 
+/** The client of a backup, redis-cli --rdb, looks like a replica without a port. */
+const sendsBackup = (ctx) => /^slave\d+:.*,port=0,state=(wait_bgsave|send_bulk)/m.test(ask(ctx, 'INFO', 'replication').stdout);
+
 export function prepareMove(ctx) {
+  if (ctx.replication && sendsBackup(ctx)) {
+    throw new ctx.KitError('TRANSIENT', 'a backup is running, and the move would end it. Next: wait for it, or end it');
+  }
   const why = ctx.move?.side === 'target' && obstacle(ctx);
   if (why) throw new ctx.KitError('DENIED', why);
 }
@@ -703,7 +751,7 @@ export function quickCheck(ctx) {
   const { health, reason, info } = examine(ctx);
   if (info && info.role !== 'master') return { health: 'failed', reason: 'the server here is a replica' };
   if (info && ctx.replication && refusesWrites(ctx, info)) return { health: 'failed', reason: cannotSave(ctx) };
-  return info ? { health, warning: [risk(ctx, info), pendingRestart(ctx)].filter(Boolean).join('. ') } : { health, reason };
+  return info ? { health, warning: [risk(ctx, info), changes(ctx)].filter(Boolean).join('. ') } : { health, reason };
 }
 
 /** No answer counts as failed here. */
@@ -736,9 +784,22 @@ export function preflight(ctx) {
   if (!asUser(ctx, ['test', '-r', config, '-a', '-w', directory]).ok) {
     return [{ severity: 'error', what: `${user(ctx)} cannot read ${config} or write next to it`, next: `chown -R ${user(ctx)} ${directory}` }];
   }
+  const error = configError(ctx);
+  if (error) return [{ severity: 'error', what: 'Redis refuses its configuration', why: error, next: 'correct the file' }];
   const why = obstacle(ctx);
   if (why) return [{ severity: 'error', what: 'this replica could not be promoted', why }];
-  return [{ severity: 'ok', what: `${programName(ctx)} ${version[1]} runs as ${user(ctx)}, and can read ${config}` }];
+  return [{ severity: 'ok', what: `${programName(ctx)} ${version[1]} runs as ${user(ctx)}, and can read ${config}` }, ...unsupported(ctx)];
+}
+
+/**
+ * Warns of the set-ups that the kit does not handle. Redis itself refuses the directives of Sentinel.
+ * @returns {ark.Finding[]}
+ */
+function unsupported(ctx) {
+  const directives = lines(asUser(ctx, ['sh', '-c', DIRECTIVES, 'sh', ctx.param('data-directory')]).stdout).map((line) => normal(line).trim());
+  return [['cluster-enabled yes', 'Redis Cluster is not supported'], ['port 0', `the kit opens port ${local(ctx).port} without TLS`]]
+    .filter(([directive]) => directives.includes(directive))
+    .map(([directive, why]) => ({ severity: 'warning', what: `${file(ctx, 'redis.conf')} has ${directive}`, why, next: 'remove that line' }));
 }
 
 /** @returns {ark.Finding[]} */

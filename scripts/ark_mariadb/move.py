@@ -14,6 +14,9 @@ LONG_WRITE = f"""select id, time, {VERB} as verb {CLIENTS} and time >= {LONG_SEC
     or id in (select trx_mysql_thread_id from information_schema.innodb_trx where trx_rows_modified > 0))
   order by time_ms desc limit 1"""
 
+# How mariadb-dump reads a table. It takes no backup lock.
+DUMPING = "select id from information_schema.processlist where info like binary 'SELECT /*!40001 SQL_NO_CACHE */ %'"
+
 # Writes dirty pages for as long as they become fewer, up to a minute. The server restores the setting by itself, also if this action is cancelled.
 DIRTY_PAGES = "(select cast(variable_value as signed) from information_schema.global_status where variable_name = 'INNODB_BUFFER_POOL_PAGES_DIRTY')"
 FLUSH_PAGES = f"""delimiter //
@@ -61,5 +64,5 @@ class Move(Replicated):
 
     def refuse_backup(self) -> None:
         """Only one backup can run at a time, and its first stage blocks nothing else. It ends with the session."""
-        if self.ask('set lock_wait_timeout = 1; backup stage start', HUNG_MILLIS).code == LOCK_WAIT_TIMEOUT:
+        if self.ask(DUMPING).rows or self.ask('set lock_wait_timeout = 1; backup stage start', HUNG_MILLIS).code == LOCK_WAIT_TIMEOUT:
             raise self.ctx.KitError('TRANSIENT', 'a backup is running, and the move would end it. Next: wait for it, or end it')

@@ -10,7 +10,7 @@ from ark_mariadb.peer import CLIENTS, REPLICATOR, WAITING, WAIT_FOR_EVER, Status
 from ark_mariadb.replicated import Replicated
 from ark_mariadb.senders import Senders
 from ark_mariadb.server import NO_SUCH_QUERY, NO_SUCH_TABLE
-from ark_mariadb.settings import pending_restart
+from ark_mariadb.settings import changes
 from ark_mariadb.terms import CREATE_TERMS, LAST_TERM, TERMS, Term, replace_rows
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
@@ -135,7 +135,7 @@ class Primary(Replicated):
         if filters := [name.lower() for name in ('Binlog_Do_DB', 'Binlog_Ignore_DB') if found.get(name)]:
             warnings.append(f'{", ".join(filters)} keeps writes from the replicas. Next: remove it from {self.config} on all nodes;'
                             f' ark resource restart {self.ctx.tag}; then rebuild the other copies')
-        warnings.append(pending_restart(self))
+        warnings.append(changes(self))
         if event := found.get('event'):
             warnings.append(f'the scheduled event {event} does not run. Next, in MariaDB on {self.ctx.node}: SET GLOBAL event_scheduler = ON;'
                             f' ALTER EVENT {event} ENABLE (or DISABLE)')

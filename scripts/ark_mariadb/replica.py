@@ -8,7 +8,7 @@ from ark_mariadb.peer import Status
 from ark_mariadb.relay_log import RelayLog
 from ark_mariadb.replicated import Replicated
 from ark_mariadb.server import NO_SUCH_TABLE
-from ark_mariadb.settings import pending_restart
+from ark_mariadb.settings import changes
 from ark_mariadb.terms import ALL_TERMS, TERMS, Term, fork_of
 
 # Saves the transactions after the position $2 from the binary logs $4 in $1 to the directory $3, and prints their number.
@@ -25,6 +25,10 @@ grep -c 'SET @@session.gtid_seq_no=' "$3/transactions.sql" || [ "$(ls "$3")" != 
 '''
 
 
+def is_loopback(address: str) -> bool:
+    return address.startswith('127.') or address in ('::1', 'localhost')
+
+
 class Replica(Replicated):
     """Connects only when it has nothing that the primary lacks."""
 
@@ -37,7 +41,7 @@ class Replica(Replicated):
         self.begin()
         if not self.cluster.rebuild and self.initialised():
             self.join(primary, acknowledges)
-            if warning := pending_restart(self):
+            if warning := '. '.join(filter(None, [changes(self), self.hidden()])):
                 self.ctx.warn(warning)
             return
         from ark_mariadb.rebuild import Rebuild
@@ -48,6 +52,19 @@ class Replica(Replicated):
             self.join(primary, acknowledges)
         except self.ctx.KitError as error:  # a failure would repeat the rebuild, and that would delete the replaced data
             self.ctx.warn(str(error))
+
+    def hidden(self) -> str:
+        """Such a replica follows, but the primary cannot ask it how far."""
+        address = self.members[self.ctx.node][0]
+        fields = self.ask('select @@bind_address as bound, @@skip_networking as closed', 2000).fields
+        if fields.get('closed') == '1':
+            cause = 'skip_networking'
+        elif fields and all(map(is_loopback, fields['bound'].split(','))) and not is_loopback(address):
+            cause = f"bind-address = {fields['bound']}"
+        else:
+            return ''
+        return (f'{cause} keeps the other nodes from {address}, so there is no failover to {self.ctx.node}.'
+                f' Next: correct it in {self.config}; then, in MariaDB there: SHUTDOWN')
 
     def join(self, primary: str, acknowledges: bool) -> None:
         answer = self.ask(self.status_query()) if self.alive() else None

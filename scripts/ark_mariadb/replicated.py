@@ -205,8 +205,10 @@ class Replicated(Peer):
             is_busy = trial.timed_out or trial.code == LOCK_WAIT_TIMEOUT
             findings.append({'severity': 'unknown' if is_busy else 'error', 'what': 'MariaDB refuses the statements of a promotion',
                              'why': trial.error, 'next': 'try again when no backup or lock holds it up' if is_busy else self.remedy()})
-        from ark_mariadb import rebuild
-        return findings + rebuild.preflight(self)
+        if any(finding['severity'] == 'error' for finding in findings):
+            return findings
+        from ark_mariadb import limits, rebuild
+        return findings + rebuild.preflight(self) + limits.findings(self)
 
     def remedy(self) -> str:
         return f'in MariaDB: GRANT ALL ON *.* TO {self.user}@localhost WITH GRANT OPTION'

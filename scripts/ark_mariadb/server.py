@@ -222,10 +222,13 @@ class Server(DataDirectory):
         # A dump that is being restored drops each system table for a moment.
         return {}, health('unknown' if answer.code in (*BUSY, *ACCESS_DENIED, NO_SUCH_TABLE) else 'failed', answer.error)
 
+    def try_options(self) -> ExecResult:
+        return self.as_user('sh', '-c', TRY_OPTIONS, 'sh', self.program, self.defaults)
+
     def preflight(self) -> list[Finding]:
         install = 'install the server package of MariaDB'
         try:
-            tried = self.as_user('sh', '-c', TRY_OPTIONS, 'sh', self.program, self.defaults)
+            tried = self.try_options()
         except self.ctx.KitError as error:
             return [{'severity': 'error', 'what': f'MariaDB cannot run as {self.user}', 'why': str(error), 'next': install}]
         version = tried.stdout.partition(' Ver ')[2].partition('-')[0].split('.')
@@ -246,7 +249,8 @@ class Server(DataDirectory):
         if not replicates and not self.ctx.exists(self.config) and not self.initialised() and self.ctx.param('config-file'):
             return [{'severity': 'dependent', 'what': f'{self.config} is missing', 'why': 'it may be on the disk of the data'}]
         if not tried.ok:
-            return [{'severity': 'error', 'what': 'MariaDB refuses its configuration', 'why': first_error(tried.stderr),
+            from ark_mariadb.option_file import explain
+            return [{'severity': 'error', 'what': 'MariaDB refuses its configuration', 'why': explain(self, tried.stderr),
                      'next': f'correct {self.config}'}]
         return [{'severity': 'ok', 'what': f"MariaDB {'.'.join(version)} runs as {self.user}, and reads {self.config}"}]
 
@@ -256,7 +260,9 @@ class Server(DataDirectory):
 
 
 def first_error(text: str) -> str:
-    return next((line for line in text.splitlines() if 'ERROR' in line), last_line(text))[:300]
+    """The programs mark an error in different ways, and their last line is often only its consequence."""
+    marks = ('ERROR', 'error: ', 'Error: ', ': Error ', "Couldn't ")
+    return next((line for line in text.splitlines() if any(mark in line for mark in marks)), last_line(text))[:300]
 
 
 def quoted(text: str) -> str:

@@ -1,4 +1,4 @@
-"""Finds the settings of the option file that await a restart."""
+"""Finds the changes of the option file that have an error or await a restart."""
 
 from __future__ import annotations
 
@@ -7,10 +7,28 @@ from ark_mariadb.server import Server, quoted
 SWITCHES = {'ON': '1', 'TRUE': '1', 'YES': '1', 'OFF': '0', 'FALSE': '0', 'NO': '0', 'NULL': ''}
 
 
-def pending_restart(server: Server) -> str:
-    """A warning for those that have changed since the start and are not in force. The kit's own options override the file."""
-    before = options(server.read(server.options_file))
-    now = options(server.as_user(server.program, server.defaults, '--print-defaults').stdout) if before else {}
+def changes(server: Server) -> str:
+    """A warning about what has changed since the start; empty if there is nothing to say."""
+    before = server.read(server.options_file)
+    now = server.as_user(server.program, server.defaults, '--print-defaults').stdout if before else ''
+    return '' if now == before else refusal(server, now) or pending_restart(server, options(before), options(now))
+
+
+def refusal(server: Server, now: str) -> str:
+    """A trial takes long, so options that have passed one are remembered."""
+    passed = f'{server.own}/options-tried'
+    if now and server.read(passed) == now:
+        return ''
+    tried = server.try_options()
+    if tried.ok:
+        server.as_user('sh', '-c', 'cat > "$1"', 'sh', passed, text=now)  # if the disk is full, the next check tries again
+        return ''
+    from ark_mariadb.option_file import explain
+    return f'MariaDB would not start again on {server.ctx.node}: {explain(server, tried.stderr)}. Next: correct the file'
+
+
+def pending_restart(server: Server, before: dict[str, list[str]], now: dict[str, list[str]]) -> str:
+    """A warning for the settings that are not in force. The kit's own options override the file."""
     overridden = options(' '.join(server.commands()))
     changed = {name for name in {*before, *now} if before.get(name) != now.get(name) and name not in overridden}
     if not now or not changed:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ark_database.common import health, healthy
 from ark_mariadb.server import Server
-from ark_mariadb.settings import pending_restart
+from ark_mariadb.settings import changes
 from ark_mariadb.terms import TERMS
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
@@ -40,7 +40,7 @@ class SharedDisk(Server):
         fields, verdict = self.examine(DURABILITY)
         if not verdict and self.ctx.exists(self.replicated):
             return health('drifted', 'its commits may still wait for a replica')
-        return verdict or healthy(pending_restart(self) if fields['durable'] == '1' else 'a crash of this node can lose commits. Next: set'
+        return verdict or healthy(changes(self) if fields['durable'] == '1' else 'a crash of this node can lose commits. Next: set'
                                   ' innodb_flush_log_at_trx_commit = 1 and sync_binlog = 1')
 
     def standby_check(self) -> list[Finding]:

@@ -7,6 +7,7 @@ import io.genericark.api.Replicable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,16 @@ class MariadbCopyTest extends MariadbReplicas {
 
         settle(A, B);
         assertThat(server(B).numbers()).containsExactly("-1");
+    }
+
+    @Test
+    void aFailedCopyQuotesTheErrorOfTheBackup() throws Exception {
+        define(A, B);
+        set.create(A, 0);
+        server(A).ask("create database shop;" + FLOAT);
+        Files.setPosixFilePermissions(Files.writeString(server(A).data().resolve("shop/left.frm"), "by root"), Set.of());
+
+        assertThatThrownBy(() -> set.follow(B)).hasMessageContainingAll("did not arrive", "left.frm");
     }
 
     @Test

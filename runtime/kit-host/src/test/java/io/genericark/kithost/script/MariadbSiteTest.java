@@ -3,6 +3,7 @@ package io.genericark.kithost.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.genericark.api.Health;
 import io.genericark.api.Preflight;
 import io.genericark.api.Replicable;
 import java.nio.file.Files;
@@ -186,6 +187,55 @@ class MariadbSiteTest extends MariadbReplicas {
         assertThat(kit.quickCheck(set.on(B)).toString()).contains("shop.nightly does not run");
         server(B).ask("set global event_scheduler = ON; alter event shop.nightly enable");
         settle(B, A);
+    }
+
+    @Test
+    void anErrorInTheConfigurationIsNamedWithItsFileAndLineButNotQuoted() throws Exception {
+        define(A);
+        Path local = Files.createDirectory(root.resolve("conf.d")).resolve("local.cnf");
+        server(A).configure("!includedir " + local.getParent());
+        set.create(A, 0);
+
+        for (String line : List.of("ssl_pasphrase = s3cret", "max_connections = 9s3cret", "binlog_row_image = s3cret")) {
+            Files.writeString(local, "[mariadbd]\n\n" + line + "\n");
+            assertThat(kit.quickCheck(set.on(A)).toString())
+                    .contains("would not start again", local + ", line 3: ")
+                    .doesNotContain("s3cret");
+        }
+        Files.writeString(local, "\n[mariadbd\n");
+        assertThat(kit.quickCheck(set.on(A)).toString()).contains("would not start again", local + " at line: 2");
+        Files.delete(local);
+        assertThat(kit.quickCheck(set.on(A))).isEqualTo(Health.healthy());
+    }
+
+    @Test
+    void thePreflightWarnsOfEachLimit() throws Exception {
+        define(A);
+        set.create(A, 0);
+        assertThat(((Preflight) kit).preflight(set.on(A)).toString()).doesNotContain("WARNING");
+        Path elsewhere = Services.directoryOf("mysql", root.resolve("elsewhere"));
+        server(A).ask("create database shop; create table shop.far (n int) data directory = '" + elsewhere + "'");
+        server(A).ask("change master 'other' to master_host = '127.0.0.1', master_port = 1");
+        server(A).configure("slave_skip_errors = 1062\ninnodb_undo_directory = " + elsewhere);
+
+        assertThat(((Preflight) kit).preflight(set.on(A)).toString())
+                .contains("far.isl leads out", "named source", "slave_skip_errors is set", "innodb_undo_directory leads out")
+                .doesNotContain("ERROR");
+    }
+
+    @Test
+    void aReplicaThatTheOthersCannotAskNamesTheSettingAndADumpRefusesAMove() throws Exception {
+        define(A, B);
+        server(B).configure("skip_networking");
+        set.create(A, 0);
+        set.follow(B, B);
+        assertThat(set.warnings(B)).singleElement().asString().contains("skip_networking", "no failover to node-b");
+
+        server(A).ask("create database shop; use shop; create table texts as select repeat('x', 3000) from seq_1_to_2000");
+        neighbours.add(new ProcessBuilder("mariadb-dump", "--no-defaults", "--socket=" + server(A).socket(), "--single-transaction", "shop")
+                .start()); // its output is not read
+        patiently().until(() -> server(A).ask("show processlist").toString().contains("SQL_NO_CACHE"));
+        assertThatThrownBy(() -> set.prepareMove(A)).hasMessageContaining("a backup is running");
     }
 
     @Test

@@ -393,6 +393,46 @@ class ReplicatedRedisTest {
         assertThat(set.warnings(B)).isEmpty();
     }
 
+    @Test
+    void anErrorInTheConfigurationIsNamedWithItsFileAndLineButNotQuoted() throws Exception {
+        begin(AOF + "include local.conf\n");
+        for (String node : List.of(A, B)) {
+            Files.writeString(root.resolve(node + "/local.conf"), "hz 10\n\nrequirepas s3cret\n");
+        }
+
+        set.follow(B);
+
+        assertThat(List.of(
+                        set.warnings(B).toString(),
+                        kit.quickCheck(set.on(A)).toString(),
+                        ((Preflight) kit).preflight(set.on(B)).toString()))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("/local.conf, line 3: Bad directive")
+                        .doesNotContain("s3cret"));
+
+        Files.writeString(root.resolve(B + "/local.conf"), "");
+        Files.writeString(root.resolve(B + "/redis.conf"), "cluster-enabled yes\n", StandardOpenOption.APPEND);
+        assertThat(((Preflight) kit).preflight(set.on(B)).toString()).contains("Redis Cluster is not supported");
+    }
+
+    @Test
+    void aBackupRefusesAMoveAndAReplicaThatServesNoStaleDataIsPromoted() throws Exception {
+        begin(AOF);
+        ask(A, "CONFIG", "SET", "repl-diskless-sync-delay", "3600");
+        Process backup = new ProcessBuilder(cli(A, "--rdb", root.resolve("backup.rdb").toString())).start();
+        try {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> ask(A, "INFO", "replication").contains("wait_bgsave"));
+            assertThatThrownBy(() -> set.prepareMove(A)).hasMessageContaining("a backup is running");
+        } finally {
+            backup.destroyForcibly().waitFor();
+        }
+
+        ask(B, "CONFIG", "SET", "replica-serve-stale-data", "no");
+        set.kill(A);
+        set.promote(B, 0);
+    }
+
     private void begin(String persistence) throws Exception {
         Map<String, Callable<ContractContext>> resources = new HashMap<>();
         for (String node : ports.keySet()) {
@@ -404,6 +444,7 @@ class ReplicatedRedisTest {
                     save ""
                     repl-diskless-sync-delay 0
                     """.formatted(PASSWORD) + HARDENED + persistence);
+            Files.writeString(data.resolve("local.conf"), "");
             Map<String, String> parameters = Map.of(
                     "data-directory",
                     data.toString(),
