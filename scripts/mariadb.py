@@ -14,6 +14,7 @@ This file has the parameters and the actions. To adapt the kit, copy it together
   ark_mariadb/replicated.py    the policy replication: the position of a copy
   ark_mariadb/terms.py           the primaries that have written the data
   ark_mariadb/limits.py          the set-ups that the preflight warns of
+  ark_mariadb/comparison.py      the settings that differ between the copies
   ark_mariadb/slave_pos.py       what a replica has applied, after a dump was restored
   ark_mariadb/relay_log.py       what a replica has received and not applied
   ark_mariadb/divergence.py      what a replica has logged by itself
@@ -55,6 +56,7 @@ kit: Kit = {
         'grace': {'type': 'duration', 'default': '2m', 'help': 'how long a clean shutdown may take; then it is killed'},
         'members': {'type': 'list', 'default': '',
                     'help': 'node=address:port of every server; with the policy replication, only if not at the addresses of the nodes'},
+        'may-differ': {'type': 'list', 'default': '', 'help': 'with the policy replication: settings that may differ between the nodes'},
         'replication-user': {'default': 'ark', 'help': 'mode=replication: the account with which members connect to each other'},
         'password': {'default': '', 'help': 'mode=replication: the password of that account, as secret:NAME'},
         'synchronous': {'type': 'flag', 'default': True, 'help': 'primary: a commit waits until one replica has it'},

@@ -29,6 +29,7 @@ export const kit = {
     password: { default: '', help: 'what requirepass says, as secret:NAME' },
     user: { default: '', help: "runs the server, and owns the data directory; empty: the package's user, such as redis" },
     program: { default: '', help: 'the server; empty: redis-server, valkey-server or redis6-server. Its client is next to it, or in PATH' },
+    'may-differ': { type: 'list', default: '', help: 'replicated: settings, and users as user:NAME, that may differ between the nodes' },
     durable: { type: 'flag', default: true, help: 'warn when the configuration can lose acknowledged writes' },
     grace: { type: 'duration', default: '2m', help: 'how long it may save when it stops; then it is killed' },
   },
@@ -174,11 +175,11 @@ function normal(value) {
   return ` ${words.join(' ')} `;
 }
 
-/** A warning for the directives that have changed since the start and are not in force; empty if there are none. */
-function pendingRestart(ctx) {
+/** The directives that have changed since the start and are not in force. */
+function pendingNames(ctx) {
   const diff = asUser(ctx, ['sh', '-c', `${DIRECTIVES} | diff ${STARTED} -`, 'sh', ctx.param('data-directory')]).stdout;
   const changes = [...diff.matchAll(/^([<>])\s+(\S+)(.*)$/gm)].map(([, side, name, value]) => ({ isNew: side === '>', name: name.toLowerCase(), value }));
-  const pending = [...new Set(changes.map(({ name }) => name))].filter((name) => !OVERRIDDEN.test(name)).filter((name) => {
+  return [...new Set(changes.map(({ name }) => name))].filter((name) => !OVERRIDDEN.test(name)).filter((name) => {
     const answer = ask(ctx, 'CONFIG', 'GET', name);
     const [known, running] = answer.stdout.split('\n');
     if (known !== name) return answer.ok && !known; // such as rename-command
@@ -186,6 +187,10 @@ function pendingRestart(ctx) {
     const own = changes.filter((each) => each.name === name);
     return own.some(({ isNew }) => isNew) ? !own.filter(({ isNew }) => isNew).every(isInForce) : own.some(isInForce);
   });
+}
+
+function pendingRestart(ctx) {
+  const pending = pendingNames(ctx);
   return pending.length === 0 ? '' : `${pending.join(', ')} changed in ${file(ctx, 'redis.conf')} on ${ctx.node}, and awaits a restart.`
     + ` Next: ark ${ctx.replication ? 'data' : 'resource'} restart ${ctx.tag}`;
 }
@@ -696,6 +701,52 @@ export function unfollow(ctx) {
   stopReplicated(ctx);
 }
 
+// These belong to a node, or are old names of other settings.
+const PER_NODE = /^(bind.*|unixsocket|tls-port|replica-priority|availability-zone|.*announce.*|.*file|.*-dir|.*slave.*|.*ziplist.*|lua-time-limit)$/;
+const MOST_NAMES = 8; // in one warning
+
+/** The settings and users of a server, by name, with its INFO. Null if it does not answer. */
+function settingsAt(ctx, at) {
+  const answer = call(ctx, at, ['--csv'], { input: 'CONFIG GET *\nACL LIST\n', timeout: 2000 });
+  const [config = [], users = []] = answer.stdout.split('\n')
+    .map((row) => (row.startsWith('"') ? [...row.matchAll(/"([^"\\]*(?:\\.[^"\\]*)*)"/g)].map(([, text]) => text) : []));
+  if (config.length === 0) return null;
+  const values = Object.fromEntries([...config.flatMap((name, index) => (index % 2 ? [] : [[name, config[index + 1]]])),
+    ...users.map((rules) => [`user:${rules.split(' ')[1]}`, rules.split(' ').sort().join(' ')])]);
+  return { values, info: fields(call(ctx, at, ['INFO', 'server'], { timeout: 2000 }).stdout) };
+}
+
+const isCompared = (name) => name.startsWith('user:') || !(OVERRIDDEN.test(name) || PER_NODE.test(name));
+const mayDiffer = (ctx, name) => (ctx.param('may-differ') ?? []).includes(name);
+const releaseOf = (info) => (info.valkey_version ?? info.redis_version ?? '').split('.').slice(0, 2).join('.');
+
+/**
+ * Warnings for the replicas whose configuration is not that of this primary. They name no value, which may be a password. A replica that has
+ * restarted first rightly differs in what is pending here, and another release has other settings and defaults.
+ */
+function differences(ctx) {
+  const [own, pending] = [settingsAt(ctx, local(ctx)), pendingNames(ctx)];
+  return Object.keys(ctx.replication.addresses).filter((node) => own && node !== ctx.node).map((node) => {
+    const its = settingsAt(ctx, place(ctx, node));
+    if (!its || releaseOf(its.info) !== releaseOf(own.info)) return '';
+    const names = Object.keys({ ...own.values, ...its.values }).filter((name) => own.values[name] !== its.values[name])
+      .filter((name) => isCompared(name) && !mayDiffer(ctx, name) && !pending.includes(name)).sort();
+    const more = names.length > MOST_NAMES ? ` and ${names.length - MOST_NAMES} more` : '';
+    return names.length === 0 ? '' : `the configuration on ${node} differs from that of the primary on ${ctx.node}: ${names.slice(0, MOST_NAMES).join(', ')}${more}.`
+      + ` Next: make them the same on every node, or allow it: ark resource set ${ctx.tag} may-differ=NAME,NAME`;
+  });
+}
+
+/** The settings that are pending on this primary and that a replica lacks, although it has started since they were written here. */
+function lacking(ctx, node) {
+  const pending = pendingNames(ctx).filter((name) => isCompared(name) && !mayDiffer(ctx, name));
+  const [own, its] = pending.length > 0 ? [settingsAt(ctx, local(ctx)), settingsAt(ctx, place(ctx, node))] : [];
+  if (!own || !its) return [];
+  const written = Number(asUser(ctx, ['stat', '-L', '-c', '%Y', file(ctx, 'redis.conf')]).stdout);
+  if (Number(its.info.uptime_in_seconds) > Date.now() / 1000 - written) return [];
+  return pending.filter((name) => name in own.values && own.values[name] === its.values[name]);
+}
+
 // What a primary needs. Redis checks a command's name and permission when it queues it, and with these arguments it would do nothing.
 const NEEDED = ['REPLICAOF none none', 'CONFIG SET none none', 'CONFIG GET none', 'CLIENT PAUSE none', `EVAL "return 0" 1 ${KEY}`, `GET ${KEY}`];
 
@@ -715,6 +766,11 @@ const sendsBackup = (ctx) => /^slave\d+:.*,port=0,state=(wait_bgsave|send_bulk)/
 export function prepareMove(ctx) {
   if (ctx.replication && sendsBackup(ctx)) {
     throw new ctx.KitError('TRANSIENT', 'a backup is running, and the move would end it. Next: wait for it, or end it');
+  }
+  const names = ctx.replication && ctx.move?.side === 'owner' ? lacking(ctx, ctx.move.peer) : [];
+  if (names.length > 0) {
+    throw new ctx.KitError('DENIED', `${ctx.move?.peer} has restarted without the change of ${names.join(', ')} that is pending on ${ctx.node}.`
+      + ` Next: make that change on every node; ark data restart ${ctx.tag}`);
   }
   const why = ctx.move?.side === 'target' && obstacle(ctx);
   if (why) throw new ctx.KitError('DENIED', why);
@@ -751,7 +807,9 @@ export function quickCheck(ctx) {
   const { health, reason, info } = examine(ctx);
   if (info && info.role !== 'master') return { health: 'failed', reason: 'the server here is a replica' };
   if (info && ctx.replication && refusesWrites(ctx, info)) return { health: 'failed', reason: cannotSave(ctx) };
-  return info ? { health, warning: [risk(ctx, info), changes(ctx)].filter(Boolean).join('. ') } : { health, reason };
+  if (!info) return { health, reason };
+  const warnings = [risk(ctx, info), changes(ctx), ...ctx.replication && info.connected_slaves !== '0' ? differences(ctx) : []];
+  return { health, warning: warnings.filter(Boolean).join('. ') };
 }
 
 /** No answer counts as failed here. */

@@ -16,10 +16,10 @@ def differing(ctx: Context, own: Mapping[str, object], primarys: Mapping[str, ob
     return sorted(name for name in {*own, *primarys} if name.lower() not in exempt and own.get(name) != primarys.get(name))
 
 
-def difference_warning(ctx: Context, names: list[str], advice: str = 'make them the same on every node') -> str:
-    """For the follow of a replica; empty without names."""
+def difference_warning(ctx: Context, names: list[str], advice: str = 'make them the same on every node', node: str = '') -> str:
+    """For the follow of a replica, or the check of a primary that names the `node`; empty without names."""
     if not names:
         return ''
     more = f' and {len(names) - MOST_NAMES} more' if len(names) > MOST_NAMES else ''
-    return (f'the configuration on {ctx.node} differs from that of the primary on {ctx.owner}: {", ".join(names[:MOST_NAMES])}{more}.'
+    return (f'the configuration on {node or ctx.node} differs from that of the primary on {ctx.owner}: {", ".join(names[:MOST_NAMES])}{more}.'
             f' Next: {advice}, or allow it: ark resource set {ctx.tag} may-differ=NAME,NAME')

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from ark_database.common import LONG_SECONDS
+from ark_mariadb.comparison import Comparison
 from ark_mariadb.divergence import Divergence
 from ark_mariadb.gtid import includes
 from ark_mariadb.peer import CLIENTS, VERB
 from ark_mariadb.replicated import Replicated
 from ark_mariadb.server import HUNG_MILLIS, LOCK_WAIT_TIMEOUT
+from ark_mariadb.settings import pending
 
 LONG_WRITE = f"""select id, time, {VERB} as verb {CLIENTS} and time >= {LONG_SECONDS} and state not like '%semi-sync%' and info is not null
   and ({VERB} in ('INSERT', 'UPDATE', 'DELETE', 'REPLACE', 'LOAD', 'ALTER', 'CREATE', 'OPTIMIZE', 'REPAIR')
@@ -44,6 +46,10 @@ class Move(Replicated):
         if write := self.ask(LONG_WRITE).fields:
             raise self.ctx.KitError('TRANSIENT', f"session {write['id']} has been running {write['verb']} for {write['time']} s, and clients would"
                                                  f" wait for its rollback. Next: wait for it, or in MariaDB there: KILL {write['id']};")
+        target = self.ctx.move.peer if self.ctx.move else ''
+        if target in self.others and pending(self) and (names := Comparison(self).lacking(target)):
+            raise self.ctx.KitError('DENIED', f"{target} has restarted without the change of {', '.join(names)} that is pending on {self.ctx.node}."
+                                              f' Next: make that change on every node; ark data restart {self.ctx.tag}')
         self.shorten_shutdown()
 
     def shorten_shutdown(self) -> None:

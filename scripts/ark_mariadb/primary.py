@@ -136,6 +136,12 @@ class Primary(Replicated):
             warnings.append(f'{", ".join(filters)} keeps writes from the replicas. Next: remove it from {self.config} on all nodes;'
                             f' ark resource restart {self.ctx.tag}; then rebuild the other copies')
         warnings.append(changes(self))
+        if Status(fields).replicas:
+            from ark_mariadb.comparison import Comparison
+            try:
+                warnings += Comparison(self).warnings()
+            except self.ctx.KitError as error:  # the primary has answered, so it has not failed
+                warnings.append(f'the settings of the replicas were not compared: {error}')
         if event := found.get('event'):
             warnings.append(f'the scheduled event {event} does not run. Next, in MariaDB on {self.ctx.node}: SET GLOBAL event_scheduler = ON;'
                             f' ALTER EVENT {event} ENABLE (or DISABLE)')

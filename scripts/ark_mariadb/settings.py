@@ -7,11 +7,26 @@ from ark_mariadb.server import Server, quoted
 SWITCHES = {'ON': '1', 'TRUE': '1', 'YES': '1', 'OFF': '0', 'FALSE': '0', 'NO': '0', 'NULL': ''}
 
 
+def started_and_current(server: Server) -> tuple[str, str]:
+    """What the option file said at the last start, and what it says now."""
+    before = server.read(server.options_file)
+    return before, server.as_user(server.program, server.defaults, '--print-defaults').stdout if before else ''
+
+
 def changes(server: Server) -> str:
     """A warning about what has changed since the start; empty if there is nothing to say."""
-    before = server.read(server.options_file)
-    now = server.as_user(server.program, server.defaults, '--print-defaults').stdout if before else ''
-    return '' if now == before else refusal(server, now) or pending_restart(server, options(before), options(now))
+    before, now = started_and_current(server)
+    if now == before:
+        return ''
+    if why := refusal(server, now):
+        return why
+    names = ', '.join(sorted(not_in_force(server, options(before), options(now))))
+    return names and (f'{names} changed in {server.config} on {server.ctx.node}, and awaits a restart.'
+                      f" Next: ark {'data' if server.ctx.replication else 'resource'} restart {server.ctx.tag}")
+
+
+def pending(server: Server) -> set[str]:
+    return not_in_force(server, *map(options, started_and_current(server)))
 
 
 def refusal(server: Server, now: str) -> str:
@@ -27,19 +42,16 @@ def refusal(server: Server, now: str) -> str:
     return f'MariaDB would not start again on {server.ctx.node}: {explain(server, tried.stderr)}. Next: correct the file'
 
 
-def pending_restart(server: Server, before: dict[str, list[str]], now: dict[str, list[str]]) -> str:
-    """A warning for the settings that are not in force. The kit's own options override the file."""
+def not_in_force(server: Server, before: dict[str, list[str]], now: dict[str, list[str]]) -> set[str]:
+    """The kit's own options override the file."""
     overridden = options(' '.join(server.commands()))
     changed = {name for name in {*before, *now} if before.get(name) != now.get(name) and name not in overridden}
     if not now or not changed:
-        return ''
+        return set()
     answer = server.ask('select lower(variable_name), global_value, default_value from information_schema.system_variables'
                         f" where variable_name in ({', '.join(quoted(name.upper()) for name in changed)})", 2000)
-    pending = changed - {name for name, running, default in answer.rows if normal(running) == normal(now.get(name, [default])[-1])}
-    if not answer.ok or not pending:
-        return ''
-    return (f"{', '.join(sorted(pending))} changed in {server.config} on {server.ctx.node}, and awaits a restart."
-            f" Next: ark {'data' if server.ctx.replication else 'resource'} restart {server.ctx.tag}")
+    in_force = {name for name, running, default in answer.rows if normal(running) == normal(now.get(name, [default])[-1])}
+    return changed - in_force if answer.ok else set()
 
 
 def options(line: str) -> dict[str, list[str]]:

@@ -25,6 +25,7 @@ final class MariadbServers implements DatabaseServers {
     private final List<NodeId> nodes;
     private final TreeMap<NodeId, Integer> ports = new TreeMap<>();
     private int failedInserts;
+    private int dumps;
 
     /** Makes a directory with an option file for each node. No node has data. */
     MariadbServers(Path root, List<NodeId> nodes) throws IOException {
@@ -158,6 +159,31 @@ final class MariadbServers implements DatabaseServers {
                 "--socket=" + home(node) + "/socket",
                 "--datadir=" + data(node),
                 "--target-dir=" + root.resolve("backup")));
+    }
+
+    /**
+     * Restores the last dump of all databases, if there is one, and waits until the replicas have applied it. Just before, it dumps the next
+     * node, so that each dump is a fault old, and some are of replicas.
+     */
+    void restoreDump(NodeId primary) throws IOException, InterruptedException {
+        Debian.must(List.of(
+                "mariadb-dump",
+                "--no-defaults",
+                "--socket=" + home(nodes.get(dumps % nodes.size())) + "/socket",
+                "--all-databases",
+                "--single-transaction",
+                "--ignore-table=shop.t",
+                "--result-file=" + root.resolve("dump-" + dumps + ".sql")));
+        if (dumps > 0) {
+            must(primary, "source " + root.resolve("dump-" + (dumps - 1) + ".sql"));
+            var end = must(primary, "select regexp_substr(@@gtid_binlog_pos, '^0-[0-9-]+')");
+            for (var node : nodes) {
+                if (!node.equals(primary)) {
+                    eventually().until(() -> must(node, "select master_gtid_wait('" + end + "', 1)").equals("0"));
+                }
+            }
+        }
+        dumps++;
     }
 
     @Override

@@ -57,6 +57,7 @@ abstract class MariadbReplicas {
     ReplicaSet set = new ReplicaSet(kit, Map.of());
     Path root = Path.of("");
     String routine = MariadbServer.ROUTINE;
+    String mayDiffer = "";
 
     @BeforeEach
     void letMariadbIn(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
@@ -148,6 +149,9 @@ abstract class MariadbReplicas {
                 Map<String, String> parameters = new HashMap<>(server(name).parameters());
                 parameters.put("members", String.join(",", members));
                 parameters.put("program", server(name).program);
+                if (!mayDiffer.isEmpty()) {
+                    parameters.put("may-differ", mayDiffer);
+                }
                 parameters.put("port", Integer.toString(FreePort.next()));
                 return ContractContext.open(kit, "db", parameters).on(name).within(Duration.ofMinutes(5));
             });

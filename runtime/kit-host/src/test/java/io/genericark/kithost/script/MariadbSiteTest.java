@@ -101,6 +101,7 @@ class MariadbSiteTest extends MariadbReplicas {
                     set global sql_safe_updates = 1, global old_passwords = 1, global sql_mode = 'ORACLE',
                       global simple_password_check_digits = 70, global completion_type = 'RELEASE'""");
         }
+        mayDiffer = "sql_safe_updates,old_passwords,sql_mode,simple_password_check_digits,simple_password_check_minimal_length,completion_type";
         set.prepareMove(B);
         load.during(server(A)::inserts, () -> kit.remove(set.on(A)));
 
@@ -236,6 +237,32 @@ class MariadbSiteTest extends MariadbReplicas {
                 .start()); // its output is not read
         patiently().until(() -> server(A).ask("show processlist").toString().contains("SQL_NO_CACHE"));
         assertThatThrownBy(() -> set.prepareMove(A)).hasMessageContaining("a backup is running");
+    }
+
+    @Test
+    void settingsThatDifferAreNamedAndARestartDoesNotMoveToACopyThatLacksAChange() throws Exception {
+        begin(1, A, B);
+        server(A).ask("set global max_connections = 30");
+        server(B).ask("set global init_connect = 'set @s3cret = 1'");
+
+        assertThat(kit.quickCheck(set.on(A)).toString())
+                .contains("on node-b differs from that of the primary on node-a: init_connect, max_connections. Next")
+                .doesNotContain("s3cret");
+
+        server(A).ask("set global max_connections = 20");
+        server(A).configure("performance_schema = ON");
+        restart(B);
+        assertThatThrownBy(() -> set.prepareMoveTo(B)).hasMessageContaining("without the change of performance_schema");
+
+        server(B).configure("performance_schema = ON");
+        restart(B);
+        set.prepareMoveTo(B);
+        assertThat(kit.quickCheck(set.on(A)).toString()).doesNotContain("differs");
+    }
+
+    private void restart(String replica) throws Exception {
+        ((Replicable) kit).unfollow(set.on(replica));
+        set.follow(replica);
     }
 
     @Test

@@ -94,7 +94,9 @@ class MariadbWithDbaTest extends MariadbReplicas {
     @Test
     void aRestartedReplicaSkipsWhatAnotherDomainHasAppliedAhead() throws Exception {
         define(A, B);
-        server(B).configure("slave_parallel_threads = 2");
+        for (String node : List.of(A, B)) {
+            server(node).configure("slave_parallel_threads = 2");
+        }
         create(1, B);
         server(A).ask("create table shop.later (n int)");
         patiently().until(() -> server(B).ask("show tables from shop").contains("later"));

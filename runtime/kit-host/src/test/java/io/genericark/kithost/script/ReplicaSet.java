@@ -65,15 +65,15 @@ final class ReplicaSet {
 
     /** Calls prepareMove. */
     static void prepareMove(RecoveryKit kit, KitContext ctx, MovePreparation.Side side) throws KitException {
-        ((MovePreparation) kit).prepareMove(moving(ctx, side));
+        ((MovePreparation) kit).prepareMove(moving(ctx, side, "peer"));
     }
 
-    private static KitContext moving(KitContext ctx, MovePreparation.Side side) {
+    private static KitContext moving(KitContext ctx, MovePreparation.Side side, String peer) {
         return (KitContext) Proxy.newProxyInstance(
                 KitContext.class.getClassLoader(),
                 new Class<?>[] {KitContext.class},
                 (_, method, arguments) -> method.getName().equals("move")
-                        ? Optional.of(new MovePreparation.Move(side, "peer"))
+                        ? Optional.of(new MovePreparation.Move(side, peer))
                         : invoke(ctx, method, arguments));
     }
 
@@ -211,9 +211,15 @@ final class ReplicaSet {
                 owner.orElseThrow().equals(node) ? MovePreparation.Side.OWNER : MovePreparation.Side.TARGET);
     }
 
+    /** The primary's side of a move to this node. */
+    void prepareMoveTo(String target) throws Exception {
+        var primary = owner.orElseThrow();
+        ((MovePreparation) kitOf(primary)).prepareMove(moving(on(primary), MovePreparation.Side.OWNER, target));
+    }
+
     /** Removes a primary that may go on as a standby. */
     void removeForMove(String node) throws Exception {
-        kitOf(node).remove(moving(on(node), MovePreparation.Side.OWNER));
+        kitOf(node).remove(moving(on(node), MovePreparation.Side.OWNER, "peer"));
     }
 
     void rebuild(String node) throws Exception {

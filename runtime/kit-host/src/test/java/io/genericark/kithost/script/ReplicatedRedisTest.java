@@ -57,6 +57,7 @@ class ReplicatedRedisTest {
     private final Load load = new Load();
     private ReplicaSet set = new ReplicaSet(kit, Map.of());
     private Path root = Path.of("");
+    private String mayDiffer = "";
 
     @BeforeEach
     void letRedisIn(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
@@ -433,6 +434,33 @@ class ReplicatedRedisTest {
         set.promote(B, 0);
     }
 
+    @Test
+    void settingsAndUsersThatDifferAreNamedAndARestartDoesNotMoveToACopyThatLacksAChange() throws Exception {
+        begin(AOF);
+        ask(A, "CONFIG", "SET", "maxmemory-policy", "volatile-lru");
+        ask(A, "ACL", "SETUSER", "shop", "on", ">s3cret");
+
+        assertThat(kit.quickCheck(set.on(A)).toString())
+                .contains("on node-b differs from that of the primary on node-a: maxmemory-policy, user:shop. Next")
+                .doesNotContain("s3cret", "volatile-lru");
+        mayDiffer = "maxmemory-policy,user:shop";
+        settle(A, B);
+
+        Files.writeString(root.resolve(A + "/redis.conf"), "databases 4\n", StandardOpenOption.APPEND);
+        restart(B);
+        assertThatThrownBy(() -> set.prepareMoveTo(B)).hasMessageContaining("without the change of databases");
+
+        Files.writeString(root.resolve(B + "/redis.conf"), "databases 4\n", StandardOpenOption.APPEND);
+        restart(B);
+        set.prepareMoveTo(B);
+        assertThat(kit.quickCheck(set.on(A)).toString()).doesNotContain("differs");
+    }
+
+    private void restart(String replica) throws Exception {
+        ((Replicable) kit).unfollow(set.on(replica));
+        set.follow(replica);
+    }
+
     private void begin(String persistence) throws Exception {
         Map<String, Callable<ContractContext>> resources = new HashMap<>();
         for (String node : ports.keySet()) {
@@ -456,11 +484,11 @@ class ReplicatedRedisTest {
                     Objects.requireNonNullElse(System.getProperty("ark.redis"), ""),
                     "members",
                     "node-a=127.0.0.1:" + ports.get(A) + ",node-b=127.0.0.1:" + ports.get(B));
-            resources.put(
-                    node,
-                    () -> ContractContext.open(kit, "cache", parameters)
-                            .on(node)
-                            .within(Duration.ofMinutes(3)));
+            resources.put(node, () -> {
+                Map<String, String> all = new HashMap<>(parameters);
+                all.put("may-differ", mayDiffer);
+                return ContractContext.open(kit, "cache", all).on(node).within(Duration.ofMinutes(3));
+            });
         }
         set = new ReplicaSet(kit, resources);
         set.create(A, 0);
