@@ -704,13 +704,17 @@ export function unfollow(ctx) {
 // These belong to a node, or are old names of other settings.
 const PER_NODE = /^(bind.*|unixsocket|tls-port|replica-priority|availability-zone|.*announce.*|.*file|.*-dir|.*slave.*|.*ziplist.*|lua-time-limit)$/;
 const MOST_NAMES = 8; // in one warning
+const LONGEST_OUTPUT = 15000; // a longer one may have lost its beginning
 
 /** The settings and users of a server, by name, with its INFO. Null if it does not answer. */
 function settingsAt(ctx, at) {
-  const answer = call(ctx, at, ['--csv'], { input: 'CONFIG GET *\nACL LIST\n', timeout: 2000 });
-  const [config = [], users = []] = answer.stdout.split('\n')
-    .map((row) => (row.startsWith('"') ? [...row.matchAll(/"([^"\\]*(?:\\.[^"\\]*)*)"/g)].map(([, text]) => text) : []));
+  const list = (...command) => {
+    const row = call(ctx, at, ['--csv', ...command], { timeout: 2000 }).stdout;
+    return row.startsWith('"') && row.length < LONGEST_OUTPUT ? [...row.matchAll(/"([^"\\]*(?:\\.[^"\\]*)*)"/g)].map(([, text]) => text) : [];
+  };
+  const config = list('CONFIG', 'GET', '*');
   if (config.length === 0) return null;
+  const users = list('ACL', 'LIST');
   const values = Object.fromEntries([...config.flatMap((name, index) => (index % 2 ? [] : [[name, config[index + 1]]])),
     ...users.map((rules) => [`user:${rules.split(' ')[1]}`, rules.split(' ').sort().join(' ')])]);
   return { values, info: fields(call(ctx, at, ['INFO', 'server'], { timeout: 2000 }).stdout) };

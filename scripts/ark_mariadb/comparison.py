@@ -6,16 +6,18 @@ import time
 
 from ark_database.differences import difference_warning, differing
 from ark_mariadb.senders import Senders
+from ark_mariadb.server import quoted
 from ark_mariadb.settings import pending
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
+    from typing import Iterable
     from ark_mariadb.replicated import Replicated
 
-# Each row has a name, a digest of the value, and whether an administrator has set it. Paths count as equal.
-SETTINGS = """select lower(variable_name), if(global_value like '/%', '/', sha2(coalesce(global_value, ''), 256)), global_value_origin in ('CONFIG', 'SQL')
-    from information_schema.system_variables
-  union all select concat('plugin:', lower(plugin_name)), '', 1 from information_schema.plugins
+# The names and digests of what an administrator has set, and of the names in {}. Paths count as equal.
+SETTINGS = """select lower(variable_name), if(global_value like '/%', '/', left(sha2(coalesce(global_value, ''), 256), 16))
+    from information_schema.system_variables where global_value_origin in ('CONFIG', 'SQL') or lower(variable_name) in ({})
+  union all select concat('plugin:', lower(plugin_name)), 'active' from information_schema.plugins
     where plugin_library is not null and plugin_status = 'ACTIVE'"""
 
 UPTIME = "select variable_value as seconds from information_schema.global_status where variable_name = 'UPTIME'"
@@ -31,31 +33,31 @@ class Comparison:
     def __init__(self, primary: Replicated) -> None:
         self.primary = primary
         self.ctx = primary.ctx
-        self.own = primary.ask(SETTINGS).rows
         self.pending = pending(primary)
-        set_by_kit = {option.partition('=')[0].lstrip('-').replace('-', '_') for option in primary.options()}
-        self.per_node = set_by_kit | {name for name, _, _ in self.own if name.startswith(PER_NODE)}
+        self.set_by_kit = {option.partition('=')[0].lstrip('-').replace('-', '_') for option in primary.options()}
 
-    def differences(self, node: str) -> list[str] | None:
-        """None if either server does not answer."""
-        its = self.primary.ask_node(node, SETTINGS).rows
-        chosen = {name for name, _, is_set in [*self.own, *its] if is_set == '1'} | self.pending
-        here, there = ({name: value for name, value, _ in rows if name in chosen} for rows in (self.own, its))
-        return differing(self.ctx, there, here, self.per_node) if its and self.own else None
+    def settings(self, node: str, names: Iterable[str]) -> dict[str, str]:
+        sql = SETTINGS.format(', '.join(map(quoted, ['', *names])))
+        rows = (self.primary.ask(sql) if node == self.ctx.node else self.primary.ask_node(node, sql)).rows
+        return {name: digest for name, digest in rows if name not in self.set_by_kit and not name.startswith(PER_NODE)}
+
+    def of_both(self, node: str) -> tuple[dict[str, str], dict[str, str]]:
+        """The settings there and here. Both are empty if either server does not answer."""
+        there = self.settings(node, self.settings(self.ctx.node, self.pending))
+        here = self.settings(self.ctx.node, there) if there else {}
+        return (there, here) if here else ({}, {})
 
     def warnings(self) -> list[str]:
         nodes = sorted(set(Senders(self.primary).nodes) & set(self.primary.others))
-        return [difference_warning(self.ctx, [name for name in self.differences(node) or [] if name not in self.pending], node=node)
-                for node in nodes]
+        return [difference_warning(self.ctx, differing(self.ctx, *self.of_both(node), self.pending), node=node) for node in nodes]
 
     def lacking(self, node: str) -> list[str]:
         """The pending settings that this replica lacks, although it has started since they were written here."""
-        differences = self.differences(node)
+        there, here = self.of_both(node)
         uptime = self.primary.ask_node(node, UPTIME).fields.get('seconds')
-        if differences is None or not uptime or int(uptime) > time.time() - self.last_change():
+        if not uptime or int(uptime) > time.time() - self.last_change():
             return []
-        unchanged = {name: 'pending' for name, _, _ in self.own if name in self.pending and name not in differences}
-        return differing(self.ctx, {}, unchanged, self.per_node)
+        return differing(self.ctx, {}, {name: digest for name, digest in here.items() if name in self.pending and there.get(name) == digest})
 
     def last_change(self) -> int:
         from ark_mariadb.option_file import lines_of

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from ark_mariadb.server import Server
-from ark_mariadb.settings import normal, options
+from ark_mariadb.settings import normal, options, print_defaults
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
@@ -19,13 +19,14 @@ OPTIONS = {
 }
 
 # Prints a database or table of the data directory $1 that is somewhere else.
-ELSEWHERE = r'''find "$1/" -mindepth 1 -maxdepth 2 \( -type l \( -xtype d -o -name '*.MY?' -o -name '*.MA?' -o -name '*.ibd' \) -o -name '*.isl' \) -print -quit'''
+ELSEWHERE = r'''find "$1/" -mindepth 1 -maxdepth 2 \
+  \( -type l \( -xtype d -o -name '*.MY?' -o -name '*.MA?' -o -name '*.ibd' \) -o -name '*.isl' \) -print -quit'''
 
 
 def findings(server: Server) -> list[Finding]:
     """They are no errors, because such a server runs and can be promoted."""
     data, found = server.data, []
-    configured = options(server.as_user(server.program, server.defaults, '--print-defaults').stdout)
+    configured = options(print_defaults(server).stdout)
     for name, harm in OPTIONS.items():
         if normal(configured.get(name, ['OFF'])[-1]) not in (0, {''}):
             found.append((f'{name} is set', harm, f'remove it from {server.config}'))

@@ -9,7 +9,7 @@ from ark_mariadb.relay_log import RelayLog
 from ark_mariadb.replicated import Replicated
 from ark_mariadb.server import NO_SUCH_TABLE
 from ark_mariadb.settings import changes
-from ark_mariadb.terms import ALL_TERMS, TERMS, Term, fork_of
+from ark_mariadb.terms import RECENT_TERMS, ROWS, TERMS, Term, fork_of
 
 # Saves the transactions after the position $2 from the binary logs $4 in $1 to the directory $3, and prints their number.
 # Crash recovery undoes only the last few, so two files are enough. A log that cannot be read is copied.
@@ -147,7 +147,7 @@ class Replica(Replicated):
             return kept
         if source and self.is_current([source]) and self.alive():
             return self.noted_terms()
-        answer = self.ask_node(primary, ALL_TERMS)
+        answer = self.ask_node(primary, RECENT_TERMS)
         if not answer.ok and answer.code != NO_SUCH_TABLE:
             raise self.unreachable(primary, answer.error)
         terms = [Term(*row) for row in answer.rows]
@@ -155,6 +155,15 @@ class Replica(Replicated):
             raise self.ctx.KitError('TRANSIENT', f'{TERMS} on {primary} lacks the present term, as after the restore of a dump.'
                                                  f' Next: wait for {primary} to repair it; if its ark is older than 0.6.0, upgrade it')
         return terms
+
+    def back_to(self, term: Term, recent: list[Term], primary: str) -> list[Term]:
+        """The primary's recent terms; for a copy that is further behind, its row of that term and the next."""
+        if not term.number or not recent or recent[0].number <= term.number:
+            return recent
+        answer = self.ask_node(primary, f'{ROWS} where number >= {term.number} order by number limit 2')
+        if not answer.ok:
+            raise self.unreachable(primary, answer.error)
+        return [Term(*row) for row in answer.rows]
 
     def prepare(self, primary: str) -> tuple[Status, list[Term]]:
         """Leaves a running server that does not replicate, and has nothing that the primary lacks. Returns the primary's status and terms."""
@@ -178,9 +187,10 @@ class Replica(Replicated):
         term = self.last_term(mine.position)
         if not transactions(mine.position) or (term.number and floor and term.identity != floor.identity):
             raise self.rebuild_needed(f'{self.data} holds another database')
-        fork = fork_of(terms, term) if term.number else ''
+        known = self.back_to(term, terms, primary)
+        fork = fork_of(known, term) if term.number else ''
         # A primary that was restored from a backup uses the same GTIDs for other transactions, but in another term.
-        has_term = not term.number or any(str(each) == str(term) for each in terms)
+        has_term = not term.number or any(str(each) == str(term) for each in known)
         if not has_term or not its.has(mine.position) or (fork and transactions(mine.position) > transactions(fork)):
             raise self.rebuild_needed(f'this copy has transactions that {primary} lacks: it is at {replicated_part(mine.position)}, and'
                                       f' {primary} went on from {replicated_part(fork or its.position)}')
@@ -189,7 +199,7 @@ class Replica(Replicated):
 
     def roll_back(self, primary: str, own: Term) -> None:
         """Starts a former primary so that crash recovery undoes its unfinished commits. The new primary has the acknowledged ones."""
-        fork, kept = fork_of(self.terms_of(primary), own), f'{self.own}/discarded-{own.term}'
+        fork, kept = fork_of(self.back_to(own, self.terms_of(primary), primary), own), f'{self.own}/discarded-{own.term}'
         if not fork:
             return
         self.ctx.gate()

@@ -7,7 +7,7 @@ from ark_mariadb.gtid import LARGEST_ID, latest, transactions
 from ark_mariadb.peer import REPLICATOR, STATUS, WAITING, WAIT_FOR_EVER, Peer, Status, kill_sessions
 from ark_mariadb.relay_log import RelayLog
 from ark_mariadb.server import HUNG_MILLIS, LOCK_WAIT_TIMEOUT, NO_SUCH_TABLE, USER_IS_BLOCKED, Answer, quoted
-from ark_mariadb.terms import ALL_TERMS, TERMS, Term, ending_with, reached
+from ark_mariadb.terms import MOST_TERMS, RECENT_TERMS, TERMS, Term, ending_with, reached
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
@@ -147,10 +147,10 @@ class Replicated(Peer):
         return [Term(*line.split()) for line in self.read(self.terms_file).splitlines()]
 
     def keep_terms(self, terms: list[Term]) -> None:
-        self.write(self.terms_file, ''.join(f'{term}\n' for term in terms))
+        self.write(self.terms_file, ''.join(f'{term}\n' for term in terms[-MOST_TERMS:]))
 
     def terms_in_table(self) -> list[Term]:
-        answer = self.ask(ALL_TERMS)
+        answer = self.ask(RECENT_TERMS)
         if not answer.ok and answer.code != NO_SUCH_TABLE:
             raise self.ctx.KitError('BROKEN', f'cannot read {TERMS}: {answer.error}. Next: read {self.log}')
         return [Term(*row) for row in answer.rows]
@@ -171,6 +171,8 @@ class Replicated(Peer):
     def history(self, position: str) -> list[Term]:
         """The terms that lead to this copy's position, after number 0."""
         noted = self.noted_terms()
+        if noted and noted[0].number > 1 and not reached(noted, position):  # it is further behind than the file goes back
+            noted = []
         terms = noted or self.terms_in_table()
         if not terms and not self.ctx.exists(self.identity_file):
             self.write(self.identity_file, self.ctx.read_file('/proc/sys/kernel/random/uuid') or '')

@@ -2,21 +2,26 @@
 
 from __future__ import annotations
 
-from ark_mariadb.server import Server, quoted
+from ark_mariadb.server import Server, first_error, quoted
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from ark import ExecResult
 
 SWITCHES = {'ON': '1', 'TRUE': '1', 'YES': '1', 'OFF': '0', 'FALSE': '0', 'NO': '0', 'NULL': ''}
 
 
-def started_and_current(server: Server) -> tuple[str, str]:
-    """What the option file said at the last start, and what it says now."""
-    before = server.read(server.options_file)
-    return before, server.as_user(server.program, server.defaults, '--print-defaults').stdout if before else ''
+def print_defaults(server: Server) -> ExecResult:
+    return server.as_user(server.program, server.defaults, '--print-defaults')
 
 
 def changes(server: Server) -> str:
     """A warning about what has changed since the start; empty if there is nothing to say."""
-    before, now = started_and_current(server)
-    if now == before:
+    before, printed = server.read(server.options_file), print_defaults(server)
+    now = printed.stdout
+    if printed.ok and 'error: ' in printed.stderr:  # of syntax, in an included file
+        return f'MariaDB on {server.ctx.node} ignores the rest of a file: {first_error(printed.stderr)}. Next: correct the file'
+    if not before or now == before:
         return ''
     if why := refusal(server, now):
         return why
@@ -26,7 +31,8 @@ def changes(server: Server) -> str:
 
 
 def pending(server: Server) -> set[str]:
-    return not_in_force(server, *map(options, started_and_current(server)))
+    before = server.read(server.options_file)
+    return not_in_force(server, options(before), options(print_defaults(server).stdout)) if before else set()
 
 
 def refusal(server: Server, now: str) -> str:

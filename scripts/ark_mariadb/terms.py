@@ -19,8 +19,12 @@ TERMS = 'mysql.ark_terms'
 CREATE_TERMS = (f'create table {TERMS} (number bigint primary key, term bigint not null, identity char(36) not null,'
                 ' position text not null) engine = InnoDB')
 
-ALL_TERMS = f'select number, term, identity, position from {TERMS} order by number'
-LAST_TERM = f'{ALL_TERMS} desc limit 1'
+# The kit reads only so many, because it gets only the last 16 KiB of a program's output.
+MOST_TERMS = 20
+
+ROWS = f'select number, term, identity, position from {TERMS}'
+LAST_TERM = f'{ROWS} order by number desc limit 1'
+RECENT_TERMS = f'select * from ({ROWS} order by number desc limit {MOST_TERMS}) as recent order by number'
 
 
 class Term:
@@ -67,4 +71,5 @@ def replace_rows(terms: list[Term]) -> str:
     """One transaction. It is logged as statements, which a replica can apply whatever rows it has."""
     rows = ', '.join(f'({term.number}, {term.term}, {quoted(term.identity)}, {quoted(term.start)})' for term in terms)
     return ("set session transaction isolation level repeatable read; set binlog_format = 'STATEMENT';"
-            f' start transaction; delete from {TERMS}; insert into {TERMS} values {rows}; commit')
+            f' start transaction; delete from {TERMS} where number >= {terms[0].number} or identity <> {quoted(terms[0].identity)};'
+            f' insert into {TERMS} values {rows}; commit')

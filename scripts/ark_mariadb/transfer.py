@@ -35,15 +35,15 @@ print $peer "ready\n"; print $text or die "cannot write: $!\n" while sysread $pe
 
 CIPHER = 'openssl enc -aes-256-cbc -pbkdf2 -pass env:COPY_KEY'
 
-# Prints the line of mariadb-backup's output that says why it has failed. Its other lines have the names of tables.
-CAUSE = "grep -m 1 -iE '(^|[ [])(error|failed|cannot)[] :]'"
+# Prints the lines of mariadb-backup's output that say why it has failed. Its other lines have the names of tables.
+CAUSE = "grep -m 3 -iE '(^|[ [])(error|failed|cannot)[] :]'"
 
 # $1 is the kit's directory, $2 the log, $3 the data directory and $4 the socket. The file ark-copied ends a backup that has succeeded,
 # and the file $2.error one that has failed.
 SEND = rf'''
 cd "$1"; exec > "$2" 2>&1; ulimit -n hard; export TMPDIR=$1; : > ark-copied
 {{ mariadb-backup --no-defaults --backup --stream=xbstream --datadir="$3" --socket="$4" --user="$(id -un)" --target-dir="$1" &&
-  mbstream -c ark-copied || {{ {{ {CAUSE} "$2" || tail -n 1 "$2"; }} > "$2.error"; mbstream -c "$2.error"; }}; }} | {CIPHER} | perl -e "${{@:5}}" &
+  mbstream -c ark-copied || {{ {{ {CAUSE} "$2" || tail -n 1 "$2"; }} | paste -s > "$2.error"; mbstream -c "$2.error"; }}; }} | {CIPHER} | perl -e "${{@:5}}" &
 '''
 
 # $1 is the new data directory. Prints the file and offset of the primary's binary log at which the copy ends.
@@ -51,7 +51,8 @@ RECEIVE = rf'''
 mkdir -m 700 "$1"; cd "$1"; ulimit -n hard; export TMPDIR=$1 # that of the node may be closed to this user
 perl -e "${{@:2}}" | {CIPHER} -d | mbstream -x
 [ -e ark-copied ] || {{ cat ./*.log.error >&2 2> /dev/null || echo 'the backup has failed' >&2; exit 1; }}
-log=$(mariadb-backup --defaults-file="$1/backup-my.cnf" --prepare --target-dir="$1" 2>&1) || {{ {{ {CAUSE} <<< "$log" || tail -n 1 <<< "$log"; }} >&2; exit 1; }}
+log=$(mariadb-backup --defaults-file="$1/backup-my.cnf" --prepare --target-dir="$1" 2>&1) ||
+  {{ {{ {CAUSE} <<< "$log" || tail -n 1 <<< "$log"; }} | paste -s >&2; exit 1; }}
 cut -f 1,2 ./*backup_binlog_info
 rm -f ark-copied backup-my.cnf xtrabackup_{{binlog_*,checkpoints,info}} mariadb_backup_{{binlog_*,checkpoints,info}}
 '''
@@ -88,7 +89,7 @@ def receive(replica: Peer, node: str, new: Server) -> str:
     got = ctx.exec(['bash', '-eo', 'pipefail', '-c', RECEIVE, 'ark-receive', new.data, LISTEN, *replica.members[ctx.node], token],
                    user=replica.user, cwd='/', env={'COPY_KEY': replica.peer_password + token})
     if not got.ok:
-        why = got.stderr.strip().partition('\n')[0][:300] or last_line(got.stdout)
+        why = got.stderr.strip().partition('\n')[0][:400] or last_line(got.stdout)
         if (its := replica.status_of(node)) and its.waits and not its.acknowledging:
             raise ctx.KitError('TRANSIENT', f'the backup of {node} has failed while its commits wait for a replica. Next, until this copy follows:'
                                             f' ark resource set {ctx.tag} --policy replication=synchronous')

@@ -179,7 +179,9 @@ final class MariadbServers implements DatabaseServers {
             var end = must(primary, "select regexp_substr(@@gtid_binlog_pos, '^0-[0-9-]+')");
             for (var node : nodes) {
                 if (!node.equals(primary)) {
-                    eventually().until(() -> must(node, "select master_gtid_wait('" + end + "', 1)").equals("0"));
+                    eventually()
+                            .until(() -> must(node, "select master_gtid_wait('" + end + "', 1)")
+                                    .equals("0"));
                 }
             }
         }

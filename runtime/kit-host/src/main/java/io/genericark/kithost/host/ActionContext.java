@@ -226,7 +226,8 @@ final class ActionContext implements HostContext {
     /** In {@code ark kit run} no move is under way, so the owner gets its first peer as the target. */
     @Override
     public Optional<Move> move() {
-        if (request.action() == KitAction.REMOVE && request.facts().replication().isPresent()) {
+        if (request.action() == KitAction.REMOVE
+                && request.facts().replication().isPresent()) {
             return request.facts().target().map(target -> new Move(Side.OWNER, target));
         }
         if (request.action() != KitAction.PREPARE_MOVE) {

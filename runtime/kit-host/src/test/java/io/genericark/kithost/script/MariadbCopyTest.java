@@ -78,7 +78,8 @@ class MariadbCopyTest extends MariadbReplicas {
         define(A, B);
         set.create(A, 0);
         server(A).ask("create database shop;" + FLOAT);
-        Files.setPosixFilePermissions(Files.writeString(server(A).data().resolve("shop/left.frm"), "by root"), Set.of());
+        Files.setPosixFilePermissions(
+                Files.writeString(server(A).data().resolve("shop/left.frm"), "by root"), Set.of());
 
         assertThatThrownBy(() -> set.follow(B)).hasMessageContainingAll("did not arrive", "left.frm");
     }

@@ -3,7 +3,9 @@ package io.genericark.kithost.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.RecoveryKit;
+import io.genericark.api.Replicable;
 import io.genericark.api.Replicable.Position;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -108,6 +110,29 @@ class MariadbDumpTest extends MariadbReplicas {
         switchOver(B, A);
         set.install(A, kit);
         switchOver(A, B);
+    }
+
+    @Test
+    void aReplicaThatHasMissedHundredsOfTermsFollowsAgain() throws Exception {
+        begin(0, A, B);
+        ((Replicable) kit).unfollow(set.on(B));
+        server(A).ask("""
+                use mysql; insert into ark_terms select seq, seq + 10, identity, @@gtid_binlog_pos from ark_terms, seq_2_to_400""");
+        kit.remove(set.on(A));
+        for (String file : List.of("ark-term", "ark-terms")) {
+            Files.delete(server(A).data().resolve(file));
+        }
+        Position last = set.position(A);
+        for (int terms = 0; terms < 50; terms++) {
+            set.choose(A, last, 0);
+        }
+
+        set.promote(A, 0);
+
+        assertThat(set.position(B).epoch()).isEqualTo(10);
+        settle(A, B);
+        assertThat(set.position(B)).isEqualTo(set.lead().position());
+        assertThat(server(B).ask("select count(*) from mysql.ark_terms")).containsExactly("401");
     }
 
     private void switchOver(String from, String to) throws Exception {

@@ -75,9 +75,33 @@ class MariadbGuideTest extends MariadbReplicas {
         set.promote(A, 1);
 
         assertThat(server(A).numbers()).isEqualTo(rows);
+        assertThat(transactionsAfterBackup(server(C).data(), "--do-domain-ids=0 --start-position=$gtid"))
+                .as("the logs of another node")
+                .isNotEmpty()
+                .isEqualTo(transactionsAfterBackup(
+                        root.resolve("backup/binlog"), "--do-domain-ids=0 --start-position=$offset"));
         assertThatThrownBy(() -> set.follow(C), "its data was not moved away")
                 .hasMessageContaining("ark data rebuild db node-c");
         settle(A, B);
+    }
+
+    private String transactionsAfterBackup(Path logs, String options) throws Exception {
+        String script = """
+                read -r _ offset position < "$0"/*backup_binlog_info
+                gtid=$(tr , '\\n' <<< "$position" | grep ^0-)
+                mariadb-binlog --no-defaults %s "$1"/ark-bin.[0-9]* | grep -o 'GTID 0-[0-9-]*'
+                """.formatted(options);
+        return Services.run(
+                "root",
+                List.of(
+                        "bash",
+                        "-e",
+                        "-o",
+                        "pipefail",
+                        "-c",
+                        script,
+                        root.resolve("backup/full").toString(),
+                        logs.toString()));
     }
 
     /** Runs the guide's only block of commands that contains these words. */

@@ -101,7 +101,8 @@ class MariadbSiteTest extends MariadbReplicas {
                     set global sql_safe_updates = 1, global old_passwords = 1, global sql_mode = 'ORACLE',
                       global simple_password_check_digits = 70, global completion_type = 'RELEASE'""");
         }
-        mayDiffer = "sql_safe_updates,old_passwords,sql_mode,simple_password_check_digits,simple_password_check_minimal_length,completion_type";
+        mayDiffer =
+                "sql_safe_updates,old_passwords,sql_mode,simple_password_check_digits,simple_password_check_minimal_length,completion_type";
         set.prepareMove(B);
         load.during(server(A)::inserts, () -> kit.remove(set.on(A)));
 
@@ -197,14 +198,15 @@ class MariadbSiteTest extends MariadbReplicas {
         server(A).configure("!includedir " + local.getParent());
         set.create(A, 0);
 
-        for (String line : List.of("ssl_pasphrase = s3cret", "max_connections = 9s3cret", "binlog_row_image = s3cret")) {
+        for (String line :
+                List.of("ssl_pasphrase = s3cret", "max_connections = 9s3cret", "binlog_row_image = s3cret")) {
             Files.writeString(local, "[mariadbd]\n\n" + line + "\n");
             assertThat(kit.quickCheck(set.on(A)).toString())
                     .contains("would not start again", local + ", line 3: ")
                     .doesNotContain("s3cret");
         }
         Files.writeString(local, "\n[mariadbd\n");
-        assertThat(kit.quickCheck(set.on(A)).toString()).contains("would not start again", local + " at line: 2");
+        assertThat(kit.quickCheck(set.on(A)).toString()).contains("ignores the rest", local + " at line 2");
         Files.delete(local);
         assertThat(kit.quickCheck(set.on(A))).isEqualTo(Health.healthy());
     }
@@ -215,12 +217,16 @@ class MariadbSiteTest extends MariadbReplicas {
         set.create(A, 0);
         assertThat(((Preflight) kit).preflight(set.on(A)).toString()).doesNotContain("WARNING");
         Path elsewhere = Services.directoryOf("mysql", root.resolve("elsewhere"));
-        server(A).ask("create database shop; create table shop.far (n int) data directory = '" + elsewhere + "'");
+        Files.createSymbolicLink(server(A).data().resolve("far"), elsewhere);
         server(A).ask("change master 'other' to master_host = '127.0.0.1', master_port = 1");
         server(A).configure("slave_skip_errors = 1062\ninnodb_undo_directory = " + elsewhere);
 
         assertThat(((Preflight) kit).preflight(set.on(A)).toString())
-                .contains("far.isl leads out", "named source", "slave_skip_errors is set", "innodb_undo_directory leads out")
+                .contains(
+                        "data/far leads out",
+                        "named source",
+                        "slave_skip_errors is set",
+                        "innodb_undo_directory leads out")
                 .doesNotContain("ERROR");
     }
 
@@ -232,8 +238,15 @@ class MariadbSiteTest extends MariadbReplicas {
         set.follow(B, B);
         assertThat(set.warnings(B)).singleElement().asString().contains("skip_networking", "no failover to node-b");
 
-        server(A).ask("create database shop; use shop; create table texts as select repeat('x', 3000) from seq_1_to_2000");
-        neighbours.add(new ProcessBuilder("mariadb-dump", "--no-defaults", "--socket=" + server(A).socket(), "--single-transaction", "shop")
+        server(A)
+                .ask(
+                        "create database shop; use shop; create table texts as select repeat('x', 3000) from seq_1_to_2000");
+        neighbours.add(new ProcessBuilder(
+                        "mariadb-dump",
+                        "--no-defaults",
+                        "--socket=" + server(A).socket(),
+                        "--single-transaction",
+                        "shop")
                 .start()); // its output is not read
         patiently().until(() -> server(A).ask("show processlist").toString().contains("SQL_NO_CACHE"));
         assertThatThrownBy(() -> set.prepareMove(A)).hasMessageContaining("a backup is running");

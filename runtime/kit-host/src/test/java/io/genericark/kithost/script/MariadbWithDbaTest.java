@@ -265,7 +265,9 @@ class MariadbWithDbaTest extends MariadbReplicas {
         define(A);
         server(A).configure("innodb_buffer_pool_size = 128M\ninnodb_log_file_size = 128M");
         set.create(A, 0);
-        server(A).ask("create database shop; use shop; create table texts as select repeat('x', 3000) from seq_1_to_10000");
+        server(A)
+                .ask(
+                        "create database shop; use shop; create table texts as select repeat('x', 3000) from seq_1_to_10000");
         String dirty = "select variable_value > 1000 from information_schema.global_status"
                 + " where variable_name = 'innodb_buffer_pool_pages_dirty'";
         assertThat(server(A).ask(dirty)).containsExactly("1");
@@ -274,7 +276,10 @@ class MariadbWithDbaTest extends MariadbReplicas {
 
         assertThat(server(A).ask(dirty)).containsExactly("0");
         assertThat(server(A).ask("select @@innodb_max_dirty_pages_pct = 90")).containsExactly("1");
-        assertThat(server(A).ask("show master status")).singleElement().asString().matches("\\S+\t\\d{3}\t.*");
+        assertThat(server(A).ask("show master status"))
+                .singleElement()
+                .asString()
+                .matches("\\S+\t\\d{3}\t.*");
         Position last = set.lead().position();
         kit.remove(set.on(A));
         assertThat(set.position(A)).isEqualTo(last);

@@ -145,7 +145,8 @@ class ReplicatedRedisTest {
         assertThat(set.position(A)).isEqualTo(set.position(B));
         assertThat(root.resolve(A + "/redis.pid")).doesNotExist();
 
-        Services.run("root", List.of("rm", "-r", root.resolve(A + "/appendonlydir").toString()));
+        Services.run(
+                "root", List.of("rm", "-r", root.resolve(A + "/appendonlydir").toString()));
         assertThat(set.position(A).epoch()).isZero();
     }
 
@@ -420,7 +421,8 @@ class ReplicatedRedisTest {
     void aBackupRefusesAMoveAndAReplicaThatServesNoStaleDataIsPromoted() throws Exception {
         begin(AOF);
         ask(A, "CONFIG", "SET", "repl-diskless-sync-delay", "3600");
-        Process backup = new ProcessBuilder(cli(A, "--rdb", root.resolve("backup.rdb").toString())).start();
+        Process backup =
+                new ProcessBuilder(cli(A, "--rdb", root.resolve("backup.rdb").toString())).start();
         try {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> ask(A, "INFO", "replication").contains("wait_bgsave"));

@@ -58,7 +58,8 @@ final class KitFacts {
     }
 
     private static Optional<NodeId> target(ClusterState state, Tag tag) {
-        return state.placementOf(tag).phase() == Phase.RELEASING && state.replicationOf(tag).isOn()
+        return state.placementOf(tag).phase() == Phase.RELEASING
+                        && state.replicationOf(tag).isOn()
                 ? Duty.successor(state, tag)
                 : PlannedMoves.target(state, tag);
     }

@@ -80,7 +80,8 @@ public final class DataRestartCommand extends Subcommand implements Callable<Int
                 }
             }
             // the kit of an asynchronous primary may keep it running through the switchover
-            if (!again.isEmpty() || before.state().replicationOf(tag).policy().mode() == ReplicationPolicy.Mode.ASYNCHRONOUS) {
+            if (!again.isEmpty()
+                    || before.state().replicationOf(tag).policy().mode() == ReplicationPolicy.Mode.ASYNCHRONOUS) {
                 again.add(primary);
             }
             switchOver(primary, move);
