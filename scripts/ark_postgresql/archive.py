@@ -2,7 +2,7 @@
 
 With archive_mode = on, a standby archives nothing, removes old WAL whatever its status, and marks all that it receives as archived.
 pg_rewind and a new copy replace pg_wal. So the kit first copies that WAL to DATA.ark/unarchived, and runs archive_command for it in the
-background, whichever role the server has by then. That directory has an archive_status too, which pgBackRest and WAL-G read.
+background, whichever role the server has by then. That directory has an archive_status too, because some tools look for one.
 """
 
 from __future__ import annotations
@@ -32,12 +32,14 @@ MARK_DONE = 'for file in "$1"/archive_status/*.ready; do [ ! -e "$file" ] || mv 
 # Tries once to archive each file of the data $2, by the commands that the program $1 reads from its configuration. They may hold
 # passwords, so the kit never sees them. A careful archive_command refuses a file that the archiver had stored just before it was
 # ended; restore_command then shows that the archive has it. The copies of a history file differ in their comments.
+# pgBackRest's asynchronous mode refuses files outside the data directory, so it is turned off.
 DRAIN = r'''postgres=$1 data=$2 spool=$2.ark/unarchived
 umask 077
+export PGBACKREST_ARCHIVE_ASYNC=n
 run() {
   line=$("$postgres" -C "$1" -D "$data" -c "config_file=$data.ark/postgresql.conf") || return
   [ -n "$line" ] || { echo "$1 is not set"; return 1; }
-  line=$(line=$line p=$2 f=$name awk 'BEGIN { rest = ENVIRON["line"]
+  line=$(line=$line p=$2 f=$name awk 'BEGIN { rest = ENVIRON["line"]; gsub(/ --archive-async(=y)?/, "", rest)
     while (match(rest, /%[pf%]/)) {
       letter = substr(rest, RSTART + 1, 1)
       printf "%s%s", substr(rest, 1, RSTART - 1), (letter == "%" ? "%" : ENVIRON[letter]); rest = substr(rest, RSTART + 2)

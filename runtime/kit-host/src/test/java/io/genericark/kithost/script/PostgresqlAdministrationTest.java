@@ -314,6 +314,44 @@ class PostgresqlAdministrationTest extends PostgresqlCopies {
         promote(a);
     }
 
+    @Test
+    void pgBackRestInItsAsynchronousModeTakesTheWalOfAFormerPrimary() throws Exception {
+        assumeTrue(Services.CHOSEN_POSTGRESQL.isEmpty(), "Debian's pgBackRest knows only Debian's server");
+        Services.need(Path.of("/usr/bin/pgbackrest"), "pgbackrest");
+        Node a = new Node("node-a");
+        Node b = new Node("node-b");
+        Path config = Files.writeString(a.home.resolve("pgbackrest.conf"), """
+                [global]
+                repo1-path=%s
+                lock-path=%s
+                spool-path=%2$s
+                log-level-file=off
+                compress-type=none
+                archive-async=y
+                [pg]
+                pg1-path=%2$s/data
+                pg1-socket-path=%2$s
+                pg1-port=%d
+                """.formatted(archive, a.home, a.port));
+        settings = "archive_mode = on\narchive_command = 'false'\n";
+        begin(a, b);
+        onNode(a, "pgbackrest --stanza=pg stanza-create");
+        String segment = a.ask("insert into t values (1); select pg_walfile_name(pg_switch_wal())");
+        assertReplicates(a, b);
+        a.die();
+        promote(b);
+        for (Node node : nodes) {
+            node.configure("archive_command = 'pgbackrest --config=" + config + " --stanza=pg archive-push %p'");
+        }
+        a.follow();
+
+        eventually().until(() -> !a.follow().warnings().toString().contains("WAL archive"));
+
+        try (var files = Files.walk(archive)) {
+            assertThat(files).anyMatch(file -> file.getFileName().toString().startsWith(segment));
+        }
+    }
+
     /** The code blocks of one section of the guide. */
     private static List<String> guide(String heading) throws IOException {
         String page = OutputBlock.asProcedure(Files.readString(KitFiles.ROOT.resolve("docs/guides/postgresql.md")));
