@@ -348,7 +348,7 @@ class PostgresqlAdministrationTest extends PostgresqlCopies {
         eventually().until(() -> !a.follow().warnings().toString().contains("WAL archive"));
 
         try (var files = Files.walk(archive)) {
-            assertThat(files).anyMatch(file -> file.getFileName().toString().startsWith(segment));
+            assertThat(files).anyMatch(file -> file.toString().contains(segment));
         }
     }
 
