@@ -36,9 +36,6 @@ final class StandbyMonitor {
     /** This long after a placement has changed, its release or restore is done. */
     private static final Duration SETTLED = Duration.ofSeconds(10);
 
-    private static final List<MessageId> TITLES =
-            List.of(MessageId.RUNS_ON_STANDBY, MessageId.MAY_START_ON_STANDBY, MessageId.COPY_NOT_READY);
-
     private final NodeId self;
     private final Duration interval;
     private final CheckPort outside;
@@ -142,14 +139,10 @@ final class StandbyMonitor {
                 timeoutMillis);
         var found = KitDiagnostics.problems(finished.findings()).toList();
         var end = nanoTime.getAsLong() + Duration.ofMillis(timeoutMillis).toNanos();
-        var error = found.stream().anyMatch(each -> each.severity() == Severity.ERROR)
-                        && probes.isOnlyAReplica(resource, end)
-                ? MessageId.COPY_NOT_READY
-                : MessageId.RUNS_ON_STANDBY;
-        var problems = found.stream()
-                .map(each ->
-                        problem(tag, each.severity() == Severity.ERROR ? error : MessageId.MAY_START_ON_STANDBY, each))
-                .toList();
+        var isOnlyAReplica = found.stream().anyMatch(each -> each.severity() == Severity.ERROR)
+                && probes.isOnlyAReplica(resource, end);
+        var problems =
+                found.stream().map(each -> problem(tag, each, isOnlyAReplica)).toList();
         // a check that has overlapped a move may have seen the restore
         if (isSettledStandby(outside.state(), resource)
                 && (!problems.isEmpty() || ResourceProbes.isConclusive(finished))) {
@@ -167,18 +160,25 @@ final class StandbyMonitor {
         return interval.toNanos() / 100 * (90 + Math.floorMod((self + "/" + tag).hashCode(), 20));
     }
 
-    /** Its title names no owner: a problem is known by its title, and one whose title changes counts as solved. */
-    private Diagnostic problem(Tag tag, MessageId title, Diagnostic found) {
+    private Diagnostic problem(Tag tag, Diagnostic found, boolean isOnlyAReplica) {
         return new Diagnostic(
                 found.severity(),
-                Message.of(title, tag),
+                title(tag, found.severity(), isOnlyAReplica),
                 ResourceProbes.detail(found),
                 found.advice().isEmpty() ? Message.EMPTY : Message.of("on {}: {}", self, found.advice()));
     }
 
-    private static boolean hasTitle(Diagnostic problem, MessageId title, Tag tag) {
-        return problem.isAbout(
-                new Diagnostic(problem.severity(), Message.of(title, tag), Message.EMPTY, Message.EMPTY));
+    /** It names no owner: a problem is known by its title, and one whose title changes counts as solved. */
+    private static Message title(Tag tag, Severity severity, boolean isOnlyAReplica) {
+        if (severity != Severity.ERROR) {
+            return Message.of(MessageId.MAY_START_ON_STANDBY, tag);
+        }
+        return Message.of(isOnlyAReplica ? MessageId.COPY_NOT_READY : MessageId.RUNS_ON_STANDBY, tag);
+    }
+
+    private static boolean hasTitle(Diagnostic problem, Tag tag, boolean isOnlyAReplica) {
+        return problem.isAbout(new Diagnostic(
+                problem.severity(), title(tag, problem.severity(), isOnlyAReplica), Message.EMPTY, Message.EMPTY));
     }
 
     /** Forgets what was found of resources that are in service here, deleted or in maintenance. Call it every few seconds. */
@@ -203,7 +203,8 @@ final class StandbyMonitor {
         known(state).forEach((tag, problems) -> {
             var resource = state.resources().get(tag);
             if (resource != null
-                    && problems.stream().anyMatch(problem -> hasTitle(problem, MessageId.RUNS_ON_STANDBY, tag))
+                    && problems.stream()
+                            .anyMatch(problem -> problem.severity() == Severity.ERROR && hasTitle(problem, tag, false))
                     && !state.replicationOf(tag).isOn()
                     && ProbeRule.of(state, resource, outside.kits()).trustsStandbyCheck()) {
                 strays.add(tag);
@@ -230,7 +231,7 @@ final class StandbyMonitor {
         return node == null
                 ? List.of()
                 : node.problems().stream()
-                        .filter(problem -> TITLES.stream().anyMatch(title -> hasTitle(problem, title, tag)))
+                        .filter(problem -> hasTitle(problem, tag, false) || hasTitle(problem, tag, true))
                         .toList();
     }
 }
