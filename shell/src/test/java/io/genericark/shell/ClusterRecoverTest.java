@@ -2,11 +2,16 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.admin.NodeReport;
 import io.genericark.core.command.Command;
 import io.genericark.core.state.NodeMode;
+import io.genericark.shell.render.Page;
+import io.genericark.shell.render.QuorumText;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.Time;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.QuorumView;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +68,15 @@ class ClusterRecoverTest extends WithWebService {
 
         assertThat(ark("status").out()).contains("as a last resort", "ark cluster recover");
         assertThat(ark("quorum status").out()).contains("as a last resort", "ark cluster recover");
+    }
+
+    @Test
+    void aLeaderThatIsKnownWithoutQuorumIsShownAsUncertain() {
+        var consensus = new NodeReport.Consensus("leader", "node-b", 3, 10, 10, 0);
+        var report = cluster.report().withQuorum(NodeReport.Quorum.NO).withConsensus(consensus);
+        var quorum = QuorumView.of(new ClusterSnapshot(cluster.state(), report, 0));
+
+        assertThat(QuorumText.of(FakeCluster.B, quorum, Page.PLAIN)).contains("leader node-b?,");
     }
 
     @Test

@@ -64,6 +64,28 @@ class RecoveryIT {
     }
 
     @Test
+    void aNodeThatWentOnAloneRecoversWithoutARestartWhenTheStoreIsLostToo(@TempDir Path root) throws Throwable {
+        var store = Files.createDirectory(root.resolve("store"));
+        try (var cluster = new TestCluster(root, List.of(A, B), "ark.store = \"" + store + "\"\n")) {
+            cluster.withTails(() -> {
+                cluster.heal();
+                var a = cluster.node(A);
+                awaitAnswer(a, "status", ": idle");
+                cluster.node(B).powerOff();
+                cluster.awaitEvent(a, "node-b is lost");
+                cluster.awaitInService(A);
+
+                Files.move(store, root.resolve("old-store"));
+                Files.createDirectory(store);
+
+                awaitAnswer(a, "status", "NO QUORUM", "ark cluster recover --plan");
+                awaitAnswer(a, "cluster recover --yes", "the cluster continues on node-a alone");
+                cluster.awaitInService(A);
+            });
+        }
+    }
+
+    @Test
     void oneOfThreeNodesContinuesAndTheTwoOthersFormNoSecondCluster(@TempDir Path root) throws Throwable {
         try (var cluster = new TestCluster(root)) {
             cluster.withTails(() -> {

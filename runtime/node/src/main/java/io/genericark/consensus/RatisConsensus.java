@@ -52,6 +52,7 @@ public final class RatisConsensus implements AutoCloseable {
     private final RaftServer.Division division;
     private final LeaderAccess access;
     private final VoterSet voters;
+    private final PeerLinks links;
     private final PassiveVoters passive;
     private final PeerQueries queries;
     private final InboundConnections inbound;
@@ -80,6 +81,7 @@ public final class RatisConsensus implements AutoCloseable {
         this.inbound = inbound;
         this.access = new LeaderAccess(server, division, settings);
         this.voters = new VoterSet(server, division, settings);
+        this.links = new PeerLinks(division, settings);
         this.outbound = new OutboundConnections(server, division, access, settings);
         termination.whenEnded(this::stopAfterFailure);
     }
@@ -215,6 +217,11 @@ public final class RatisConsensus implements AutoCloseable {
     /** The group's voters, and how to change them; usable only while this peer leads. */
     public VoterSet voters() {
         return voters;
+    }
+
+    /** Which other nodes this peer reaches. */
+    public PeerLinks links() {
+        return links;
     }
 
     /** Whether a majority may need this peer. */

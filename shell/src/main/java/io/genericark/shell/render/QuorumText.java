@@ -11,6 +11,7 @@ public final class QuorumText {
 
     public static String of(NodeId node, QuorumView quorum, Page page) {
         var consensus = quorum.consensus();
+        var leader = consensus.leader() + (quorum.isReached() ? "" : "?");
         var written = consensus.diskWrittenMillisAgo();
         return page.translate(
                         "quorum     {}: {} reaches {} of {} voters, {} are needed\n",
@@ -25,7 +26,7 @@ public final class QuorumText {
                 + page.translate(
                         "consensus  {}, leader {}, term {}, applied {} of {}\n",
                         Message.dynamic(consensus.role()),
-                        consensus.leader().isEmpty() ? page.translate("unknown") : consensus.leader(),
+                        consensus.leader().isEmpty() ? page.translate("unknown") : leader,
                         consensus.term(),
                         consensus.applied(),
                         consensus.committed())

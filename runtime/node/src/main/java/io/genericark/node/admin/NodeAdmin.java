@@ -85,7 +85,7 @@ final class NodeAdmin implements AdminService {
         members = parts.membership().commands();
         upgrade = parts.monitoring().upgrade();
         bootstrap = parts.membership().bootstrap();
-        recovery = parts.membership().recovery();
+        recovery = parts.membership().recovery(parts.monitoring()::quorum);
         replicatedState = node.replicatedState();
         log = node.log();
         kitHosts = parts.monitoring().executor().kitHosts();

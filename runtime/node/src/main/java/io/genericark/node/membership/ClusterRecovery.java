@@ -1,6 +1,9 @@
 package io.genericark.node.membership;
 
 import io.genericark.admin.AdminReply;
+import io.genericark.admin.NodeReport.Quorum;
+import io.genericark.consensus.ConsensusView;
+import io.genericark.consensus.RaftRole;
 import io.genericark.consensus.SeededLog;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.membership.Recovery;
@@ -11,12 +14,15 @@ import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Standing;
 import io.genericark.node.common.NodeContext;
 import io.genericark.node.common.ReplicatedState;
+import io.genericark.store.voter.PeerId;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * {@code ark cluster recover}: begins a new log with what this node's log holds, and with this node as its only voter. Blocks.
@@ -29,15 +35,22 @@ public final class ClusterRecovery {
     private final ClusterBootstrap bootstrap;
     private final FormationFile file;
     private final NodeStore store;
+    private final Supplier<Quorum> quorum;
 
     /** What the whole log holds. */
     private record Contents(ClusterState state, long lastIndex) {}
 
-    ClusterRecovery(NodeContext node, ClusterBootstrap bootstrap, FormationFile file, NodeStore store) {
+    ClusterRecovery(
+            NodeContext node,
+            ClusterBootstrap bootstrap,
+            FormationFile file,
+            NodeStore store,
+            Supplier<Quorum> quorum) {
         this.node = node;
         this.bootstrap = bootstrap;
         this.file = file;
         this.store = store;
+        this.quorum = quorum;
     }
 
     /**
@@ -108,7 +121,10 @@ public final class ClusterRecovery {
         }
         var voting = held.state().store();
         var storeAnswers = voting != null && store.answers(voting.id());
-        var refusal = refusal(node.log().view().leader().isPresent(), bootstrap.peers())
+        var followers = node.log().consensus().stream()
+                .flatMap(consensus -> consensus.links().answering().stream())
+                .toList();
+        var refusal = refusal(quorum.get(), node.log().view(), followers, bootstrap.peers())
                 .or(
                         () -> Optional.ofNullable(storeAnswers ? voting : null)
                                 .map(
@@ -123,18 +139,23 @@ public final class ClusterRecovery {
 
     /**
      * Why a recovery is refused, if it is. Another node that runs with a log may have a newer one, or be part of a majority
-     * that this node does not reach.
+     * that this node does not reach. It shows itself by its hellos or, if those are lost, by leading or following this node.
+     *
+     * <p>That this node leads proves nothing: with the store's vote, it stays the leader when the store has failed.
      */
-    static Optional<String> refusal(boolean hasLeader, Collection<Hello> peers) {
-        if (hasLeader) {
+    static Optional<String> refusal(
+            Quorum quorum, ConsensusView log, Collection<PeerId> followers, Collection<Hello> peers) {
+        if (quorum == Quorum.YES) {
             return Optional.of("the cluster has quorum, so there is nothing to recover. Next: ark status");
         }
-        return peers.stream()
-                .filter(peer -> peer.standing() != Standing.EMPTY)
+        var greeting =
+                peers.stream().filter(peer -> peer.standing() != Standing.EMPTY).map(Hello::from);
+        var inLog = log.role() == RaftRole.LEADER ? followers.stream() : log.leader().stream();
+        return Stream.concat(greeting, inLog.map(PeerId::value))
                 .findFirst()
                 .map(
-                        peer -> peer.from() + " is running and has a log, too. Nothing was done. Next: ark status on "
-                                + peer.from()
+                        peer -> peer + " is running and has a log, too. Nothing was done. Next: ark status on "
+                                + peer
                                 + "; if there is no quorum either, stop ark on all but the node that has applied the most (ark cluster quorum), and recover there");
     }
 

@@ -1,5 +1,6 @@
 package io.genericark.node.membership;
 
+import io.genericark.admin.NodeReport;
 import io.genericark.config.HostPort;
 import io.genericark.consensus.ConsensusListener;
 import io.genericark.consensus.RatisConsensus;
@@ -226,8 +227,8 @@ public final class MembershipWiring {
         return bootstrap;
     }
 
-    public ClusterRecovery recovery() {
-        return new ClusterRecovery(node, bootstrap, formationFile, store);
+    public ClusterRecovery recovery(Supplier<NodeReport.Quorum> quorum) {
+        return new ClusterRecovery(node, bootstrap, formationFile, store, quorum);
     }
 
     public MemberCommands commands() {

@@ -31,6 +31,7 @@ public record MonitoringWiring(
         ClusterBootstrap bootstrap) {
 
     public void open() {
+        stalls.watch(() -> quorum() == NodeReport.Quorum.YES);
         node.every(NodeProblems.INTERVAL, "problems", node.problems()::reportChanges);
         if (node.settings().members().get(node.self()) != NodeRole.WITNESS) { // which has no guard
             ControlGroupObstacle.ofProcess()
@@ -78,12 +79,7 @@ public record MonitoringWiring(
     /** This node's current report on itself. */
     public NodeReport report() {
         var now = view.get();
-        return new NodeReports(
-                        now,
-                        node.log().view(),
-                        paths.statistics(),
-                        versions,
-                        node.clocks().bootNanos())
+        return reports(now)
                 .report(
                         Version.TEXT,
                         executor.renewals(),
@@ -93,5 +89,19 @@ public record MonitoringWiring(
                         upgrade.text(),
                         bootstrap.firstStore(now.cluster()),
                         stalls.diskWrittenMillisAgo());
+    }
+
+    /** Whether this node has quorum, as its report says. */
+    public NodeReport.Quorum quorum() {
+        return reports(view.get()).quorum();
+    }
+
+    private NodeReports reports(NodeView now) {
+        return new NodeReports(
+                now,
+                node.log().view(),
+                paths.statistics(),
+                versions,
+                node.clocks().bootNanos());
     }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -37,6 +38,7 @@ public final class StallMonitor {
     private final StallDetector detector = new StallDetector();
     private volatile UUID formation = Datagram.Hello.NONE;
     private volatile LogHealth own = LogHealth.NO_LEADER;
+    private volatile BooleanSupplier hasQuorum = () -> false;
     private long number;
     private Set<String> logged = Set.of();
 
@@ -59,6 +61,11 @@ public final class StallMonitor {
                         .toList());
         node.problems().ask(this::forTheLog);
         node.problems().askUnreplicated(this::notInTheLog);
+    }
+
+    /** Sets how to tell that this node has quorum. A leader that it knows without quorum commits nothing, and is not reported. */
+    public void watch(BooleanSupplier quorum) {
+        hasQuorum = quorum;
     }
 
     private List<Diagnostic> forTheLog() {
@@ -107,7 +114,7 @@ public final class StallMonitor {
                 number,
                 formation,
                 log.lastApplied(),
-                log.leader().isPresent(),
+                log.leader().isPresent() && hasQuorum.getAsBoolean(),
                 TimeUnit.NANOSECONDS.toMillis(disk.stuckNanos(now)),
                 TimeUnit.NANOSECONDS.toMillis(detector.logStuckNanos(log.lastApplied(), backlog, now)));
         own = StallDetector.health(progress);

@@ -13,6 +13,7 @@ import io.genericark.store.ObjectInMemory.Network;
 import io.genericark.store.voter.PeerId;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,8 +36,11 @@ class TwoPeersAndAnObjectTest {
             duo.stop(second);
             duo.takeVote(first);
             duo.peers().submitMany(first, "first alone", 3);
+            await().atMost(LIMIT).until(duo.peers().peer(first).links()::answering, Set::isEmpty);
             duo.peers().start(second);
             duo.peers().awaitSame();
+            assertThat(duo.peers().peer(duo.peers().leader()).links().answering())
+                    .containsExactly(duo.peers().follower());
             duo.giveVoteBack(first);
 
             duo.stop(first);
