@@ -10,6 +10,7 @@ import io.genericark.admin.Sighting;
 import io.genericark.api.Preflight;
 import io.genericark.codec.SubmitResult;
 import io.genericark.core.ClusterEvent;
+import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -68,6 +69,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     private Optional<AdminReply> nextAnswer = Optional.empty();
     private AdminReply.Examined examined = Samples.EXAMINED;
     private long atMillis = 1_000_000;
+    private volatile List<Diagnostic> ownProblems = List.of();
 
     /** The last request for operations. */
     AdminRequest.Operations askedForHistory = new AdminRequest.Operations("", "", 0, 0);
@@ -137,6 +139,11 @@ public final class FakeCluster implements AdminService, AutoCloseable {
 
     public synchronized ClusterState state() {
         return state;
+    }
+
+    /** The answering node reports this problem, of which the log knows nothing. */
+    void findProblem(Diagnostic problem) {
+        ownProblems = List.of(problem);
     }
 
     synchronized void loseQuorum() {
@@ -400,7 +407,8 @@ public final class FakeCluster implements AdminService, AutoCloseable {
 
     NodeReport report() {
         return Samples.report(
-                B, quorum, state.nodes().keySet(), n -> quorum == NodeReport.Quorum.NO || silent.contains(n));
+                        B, quorum, state.nodes().keySet(), n -> quorum == NodeReport.Quorum.NO || silent.contains(n))
+                .withProblems(ownProblems);
     }
 
     @Override

@@ -12,6 +12,11 @@ public interface SharedObject extends AutoCloseable {
     /** Where the object is, in the words of the configuration, such as {@code s3://bucket/key}. */
     String location();
 
+    /** Whether the object is in a file system. One that is not mounted looks as if the object had been removed. */
+    default boolean isInFileSystem() {
+        return false;
+    }
+
     ReadAnswer read();
 
     /** Makes the object, if there is none. */

@@ -1,11 +1,13 @@
 package io.genericark.shell.view;
 
 import io.genericark.admin.NodeReport;
+import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Whether the answering node reaches a majority.
@@ -45,6 +47,13 @@ public record QuorumView(
                 report.grip(),
                 report.gripReason(),
                 report.consensus());
+    }
+
+    /** The problem of an answering node that an operator has removed. It explains all others, and no recovery may follow it. */
+    public static Optional<Diagnostic> removal(ClusterSnapshot snapshot) {
+        return snapshot.report().problems().stream()
+                .filter(problem -> problem.title().id() == MessageId.NO_LONGER_A_MEMBER)
+                .findFirst();
     }
 
     /** True when the answering node reaches a majority. */

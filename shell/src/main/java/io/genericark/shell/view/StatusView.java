@@ -117,8 +117,12 @@ public record StatusView(
                         .toList());
     }
 
-    /** All problems, with the lack of quorum first. */
+    /** All problems, with the lack of quorum first. A node that was removed has only that one. */
     public static List<ProblemRow> problems(ClusterSnapshot snapshot) {
+        var removal = QuorumView.removal(snapshot);
+        if (removal.isPresent()) {
+            return List.of(ProblemRow.of(snapshot.report().node().value(), removal.get()));
+        }
         var rows = new ArrayList<ProblemRow>();
         if (!snapshot.hasQuorum() && snapshot.state().isFormed()) {
             var quorum = Remedies.inspect("ark cluster quorum");

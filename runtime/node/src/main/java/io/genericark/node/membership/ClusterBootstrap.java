@@ -77,6 +77,7 @@ public final class ClusterBootstrap implements AutoCloseable {
             1, Thread.ofPlatform().name("forming").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
     private volatile LogOwnership own;
     private volatile boolean hasProblems;
+    private volatile Optional<Diagnostic> removal = Optional.empty();
     private boolean isStarted;
 
     /** The state directory names another log than {@link #own}, and the node is about to start again. */
@@ -209,6 +210,11 @@ public final class ClusterBootstrap implements AutoCloseable {
     /** Whether it reports why this node is in no cluster. */
     boolean hasProblems() {
         return hasProblems;
+    }
+
+    /** The problem of this node if an operator has removed it from the cluster. */
+    Optional<Diagnostic> removal() {
+        return removal;
     }
 
     /** Where the store of a new cluster is, until it votes or an operator chooses another. */
@@ -472,14 +478,15 @@ public final class ClusterBootstrap implements AutoCloseable {
 
     private List<Diagnostic> problems() {
         var formation = own.formation();
-        var all = new ArrayList<>(new FormationProblems(
-                        settings.self(),
-                        formation == null ? Hello.NONE : formation.id(),
-                        helloSender.standing(own),
-                        members(),
-                        heard(),
-                        own.store() == null ? 0 : 1)
-                .all());
+        var found = new FormationProblems(
+                settings.self(),
+                formation == null ? Hello.NONE : formation.id(),
+                helloSender.standing(own),
+                members(),
+                heard(),
+                own.store() == null ? 0 : 1);
+        removal = found.removal(removal);
+        var all = new ArrayList<>(removal.isPresent() ? removal.stream().toList() : found.all());
         if (formation == null && all.isEmpty()) {
             founding.ifPresent(store -> all.addAll(mismatch.isPresent() ? List.of(mismatch.get()) : store.problems()));
         }

@@ -5,6 +5,7 @@ import io.genericark.admin.NodeReport.Quorum;
 import io.genericark.consensus.ConsensusView;
 import io.genericark.consensus.RaftRole;
 import io.genericark.consensus.SeededLog;
+import io.genericark.core.Diagnostic;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.membership.Recovery;
 import io.genericark.core.state.ClusterState;
@@ -124,7 +125,11 @@ public final class ClusterRecovery {
         var followers = node.log().consensus().stream()
                 .flatMap(consensus -> consensus.links().answering().stream())
                 .toList();
-        var refusal = refusal(quorum.get(), node.log().view(), followers, bootstrap.peers())
+        var peers = bootstrap.peers();
+        var refusal = bootstrap
+                .removal()
+                .map(Diagnostic::sentence)
+                .or(() -> refusal(quorum.get(), node.log().view(), followers, peers))
                 .or(
                         () -> Optional.ofNullable(storeAnswers ? voting : null)
                                 .map(

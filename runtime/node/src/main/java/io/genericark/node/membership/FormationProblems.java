@@ -10,6 +10,7 @@ import io.genericark.heartbeat.Datagram.Welcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -32,9 +33,7 @@ record FormationProblems(
         int otherVotes) {
 
     List<Diagnostic> all() {
-        var refusing = heard.values().stream()
-                .filter(g -> g.welcome() == Welcome.NOT_A_NODE)
-                .findFirst();
+        var refusing = refusing();
         if (refusing.isPresent() && standing != Standing.WITH_LEADER) {
             return List.of(notANode(refusing.get().from()));
         }
@@ -60,6 +59,24 @@ record FormationProblems(
                             "keep one of them; on each node of the other: stop ark, move state-dir away, start ark")));
         }
         return problems;
+    }
+
+    /**
+     * The problem of a node that an operator has removed. It lasts when the member that said so falls silent, until this node has a leader
+     * again or no log.
+     *
+     * @param before the last result
+     */
+    Optional<Diagnostic> removal(Optional<Diagnostic> before) {
+        return standing == Standing.WITHOUT_LEADER
+                ? refusing().map(hello -> notANode(hello.from())).or(() -> before)
+                : Optional.empty();
+    }
+
+    private Optional<Hello> refusing() {
+        return heard.values().stream()
+                .filter(g -> g.welcome() == Welcome.NOT_A_NODE)
+                .findFirst();
     }
 
     private Diagnostic notANode(String member) {

@@ -21,6 +21,11 @@ public record InterruptibleObject(SharedObject object, BooleanSupplier isCut) im
     }
 
     @Override
+    public boolean isInFileSystem() {
+        return object.isInFileSystem();
+    }
+
+    @Override
     public ReadAnswer read() {
         return isCut.getAsBoolean() ? new ReadAnswer.Unreachable(CUT) : object.read();
     }

@@ -278,10 +278,16 @@ final class StoreClient {
     }
 
     private StoreException missing() {
-        return StoreException.unavailable(Diagnostic.error(
-                Message.of("the shared object {} does not exist", object.location()),
-                Message.of("it was removed, or the configuration names another place than before"),
-                Message.of("put it back, or, if it is gone for good and both nodes run: ark cluster store renew;"
-                        + " if the other node is gone, too: ark cluster recover")));
+        var title = Message.of("the shared object {} does not exist", object.location());
+        var why = Message.of("it was removed, or the configuration names another place than before");
+        var next = Message.of("put it back, or, if it is gone for good and both nodes run: ark cluster store renew;"
+                + " if the other node is gone, too: ark cluster recover");
+        return StoreException.unavailable(
+                object.isInFileSystem()
+                        ? Diagnostic.error(
+                                title,
+                                Message.of("its file system is not mounted, or {}", why),
+                                Message.of("mount its file system; if it is mounted: {}", next))
+                        : Diagnostic.error(title, why, next));
     }
 }

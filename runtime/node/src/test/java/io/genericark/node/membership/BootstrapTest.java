@@ -99,6 +99,18 @@ class BootstrapTest {
     }
 
     @Test
+    void aRemovalIsRememberedWhenTheOthersFallSilentUntilTheNodeHasALeader() {
+        var heard = heard(holding(B, Standing.WITH_LEADER, Welcome.NOT_A_NODE, NONCE));
+        var told =
+                new FormationProblems(A, LOG, Standing.WITHOUT_LEADER, members(), heard, 0).removal(Optional.empty());
+
+        assertThat(new FormationProblems(A, LOG, Standing.WITHOUT_LEADER, members(), heard(), 0).removal(told))
+                .hasValueSatisfying(p -> assertThat(p.what()).contains("not part of the cluster any more"));
+        assertThat(new FormationProblems(A, LOG, Standing.WITH_LEADER, members(), heard(), 0).removal(told))
+                .isEmpty();
+    }
+
+    @Test
     void itEntersUnderTheNonceThatTheOthersKnow() {
         var toBeAdded = holding(B, Standing.WITH_LEADER, Welcome.TO_BE_ADDED, NONCE);
         assertThat(entrance(toBeAdded)).contains(new Entrance(Formation.joined(LOG), Entry.ADDED));

@@ -13,9 +13,11 @@ import io.genericark.store.ObjectInMemory.Network;
 import io.genericark.store.SharedObject;
 import io.genericark.store.StoreAnswer;
 import io.genericark.store.WriteAnswer;
+import io.genericark.store.directory.DirectoryObject;
 import io.genericark.store.voter.PeerId;
 import io.genericark.store.voter.VoterState;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -26,6 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class StoreSessionTest {
     private static final NodeId A = new NodeId("node-a");
@@ -263,6 +266,24 @@ class StoreSessionTest {
         await(b.rewriteAtRest());
         assertThat(await(a.write(1, of(A, 1)))).isEqualTo(new StoreAnswer.Written(of(A, 1), 3, 1_000));
         assertThat(await(b.rewriteAtRest())).isEqualTo(new StoreAnswer.Seen(of(A, 1), 3, 1_000));
+    }
+
+    @Test
+    void theFirstAdviceForAnEmptyDirectoryIsToMountIt(@TempDir Path mountPoint) throws Exception {
+        var directory = new InterruptibleObject(new DirectoryObject(mountPoint, Duration.ofSeconds(30)), () -> false);
+        try (var unmounted = session(A, directory, keysA)) {
+            assertThat(await(unmounted.read()))
+                    .isInstanceOfSatisfying(
+                            StoreAnswer.Unavailable.class,
+                            unavailable -> assertThat(unavailable.problem().next())
+                                    .startsWith("mount its file system")
+                                    .contains("ark cluster store renew"));
+        }
+        assertThat(await(a.read()))
+                .isInstanceOfSatisfying(
+                        StoreAnswer.Unavailable.class,
+                        unavailable ->
+                                assertThat(unavailable.problem().sentence()).doesNotContain("mount"));
     }
 
     private static void assertUnavailable(StoreAnswer answer, String why) {

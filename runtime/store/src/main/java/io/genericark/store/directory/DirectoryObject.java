@@ -70,6 +70,11 @@ public final class DirectoryObject implements SharedObject {
     }
 
     @Override
+    public boolean isInFileSystem() {
+        return true;
+    }
+
+    @Override
     public ReadAnswer read() {
         return call(this::newest, e -> new ReadAnswer.Unreachable(problem(Access.READ, e)));
     }

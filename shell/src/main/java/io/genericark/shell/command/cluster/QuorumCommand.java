@@ -16,8 +16,11 @@ final class QuorumCommand extends Subcommand implements Callable<Integer> {
     public Integer call() {
         var snapshot = snapshot();
         var quorum = QuorumView.of(snapshot);
+        var next = QuorumView.removal(snapshot)
+                .map(removal -> translate(removal.message()) + "\n")
+                .orElseGet(() -> next(quorum));
         print(
-                () -> banner(snapshot) + QuorumText.of(snapshot.report().node(), quorum, page()) + next(quorum),
+                () -> banner(snapshot) + QuorumText.of(snapshot.report().node(), quorum, page()) + next,
                 () -> Json.document("ark.quorum/1", snapshot, "voting", quorum),
                 () -> List.of(quorum.quorum()));
         return quorum.isReached() ? Exit.OK.code() : Exit.DEGRADED.code();
