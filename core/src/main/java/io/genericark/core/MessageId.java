@@ -141,6 +141,7 @@ public enum MessageId {
     CUT_OFF(1507, "none of the hosts in ark.tcp-remote answers"),
     CLUSTER_KEYS_DIFFER(1508, "its cluster keys differ from those of {}"),
     CLUSTER_KEY_UNUSABLE(1509, "the cluster key file {} cannot be used"),
+    LINK_DOWN(1510, "the link between {} and {} is down"),
 
     // The store
     STORE_ADDED(1601, "the store {} was added to the voters, version {}"),

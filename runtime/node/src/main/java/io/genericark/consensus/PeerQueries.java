@@ -6,6 +6,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.protocol.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the queries of other peers, which bypass the log and need no leader or majority. They run on a pool of their own, so a slow
@@ -26,6 +27,8 @@ final class PeerQueries {
         throw new IllegalStateException("the node is starting");
     };
 
+    private volatile @Nullable PeerLinks links;
+
     PeerQueries() {
         threads.allowCoreThreadTimeOut(true);
     }
@@ -34,8 +37,18 @@ final class PeerQueries {
         answers = next;
     }
 
+    void answerAboutLinksWith(PeerLinks next) {
+        links = next;
+    }
+
+    /** A question about links does not wait for the pool, where a busy node would look like one that is cut off. */
     CompletableFuture<Message> answer(Message query) {
         var bytes = query.getContent().toByteArray();
+        var known = links;
+        if (known != null && PeerLinks.isQuestion(bytes)) {
+            return CompletableFuture.supplyAsync(
+                    () -> MachineAdapter.message(known.answer(bytes)), Thread::startVirtualThread);
+        }
         return CompletableFuture.supplyAsync(() -> MachineAdapter.message(answers.apply(bytes)), threads);
     }
 }

@@ -81,7 +81,8 @@ public final class RatisConsensus implements AutoCloseable {
         this.inbound = inbound;
         this.access = new LeaderAccess(server, division, settings);
         this.voters = new VoterSet(server, division, settings);
-        this.links = new PeerLinks(division, settings);
+        this.links = new PeerLinks(division, access, settings);
+        queries.answerAboutLinksWith(links);
         this.outbound = new OutboundConnections(server, division, access, settings);
         termination.whenEnded(this::stopAfterFailure);
     }

@@ -3,6 +3,7 @@ package io.genericark.consensus;
 import io.genericark.store.voter.PeerId;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
@@ -98,6 +100,61 @@ public final class VoterSet {
                         currentPeers().filter(peer -> settings.isNode(id(peer))),
                         voters.stream().map(RatisTuning::passivePeer)),
                 appendEntry);
+    }
+
+    /**
+     * Takes all priorities away if one is higher than that of this peer. Ratis hands the leadership only to a peer with the highest
+     * priority, and returns it there by itself. Blocks until that is committed.
+     */
+    public void allowToLead(PeerId peer) throws IOException {
+        var voters = currentPeers().toList();
+        int own = voters.stream()
+                .filter(voter -> id(voter).equals(peer))
+                .mapToInt(RaftPeer::getPriority)
+                .sum();
+        if (voters.stream().anyMatch(voter -> voter.getPriority() > own)) {
+            prioritize(voters, _ -> 0);
+        }
+    }
+
+    /** The voters that have a lower priority than the settings give them. */
+    public Set<PeerId> demoted() {
+        return names(currentPeers()
+                .filter(voter -> voter.getPriority() < configuredPriority(voter))
+                .toList());
+    }
+
+    /** Undoes {@link #allowToLead}. Blocks until that is committed. */
+    public void restorePriorities() throws IOException {
+        prioritize(currentPeers().toList(), this::configuredPriority);
+    }
+
+    private int configuredPriority(RaftPeer voter) {
+        return RatisTuning.peer(settings, id(voter)).getPriority();
+    }
+
+    /** Fails if the voters are no longer these, so that it cannot undo a change of voters. */
+    private void prioritize(List<RaftPeer> voters, ToIntFunction<RaftPeer> priority) throws IOException {
+        var arguments = SetConfigurationRequest.Arguments.newBuilder()
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .setServersInCurrentConf(voters)
+                .setServersInNewConf(voters.stream()
+                        .map(voter -> RaftPeer.newBuilder(voter)
+                                .setPriority(priority.applyAsInt(voter))
+                                .build())
+                        .toList())
+                .build();
+        RaftClientReply reply = await(
+                server.setConfigurationAsync(new SetConfigurationRequest(
+                        client,
+                        division.getId(),
+                        division.getGroup().getGroupId(),
+                        calls.incrementAndGet(),
+                        arguments)),
+                () -> {});
+        if (!reply.isSuccess()) {
+            throw new IOException("the priorities of the voters could not be changed", reply.getException());
+        }
     }
 
     private void change(Stream<RaftPeer> voters, Runnable appendEntry) throws IOException {

@@ -32,19 +32,22 @@ final class LeadershipTransfer {
     private final NodeId self;
     private final Supplier<ClusterState> state;
     private final ConsensusLog log;
+    private final CutLinks cutLinks;
     private int roundsLeft = ROUNDS_BEFORE_TRANSFER;
 
-    LeadershipTransfer(NodeId self, Supplier<ClusterState> state, ConsensusLog log) {
+    LeadershipTransfer(NodeId self, Supplier<ClusterState> state, ConsensusLog log, CutLinks cutLinks) {
         this.self = self;
         this.state = state;
         this.log = log;
+        this.cutLinks = cutLinks;
     }
 
     void tick() {
+        cutLinks.tick();
         var successor = log.view().role() == RaftRole.LEADER ? successor(state.get(), self) : Optional.<NodeId>empty();
         if (successor.isEmpty()) {
             roundsLeft = ROUNDS_BEFORE_TRANSFER;
-        } else if (--roundsLeft <= 0) {
+        } else if (--roundsLeft <= 0 && cutLinks.tryAllowTransfer(successor.get())) {
             transfer(successor.get());
         }
     }
@@ -83,7 +86,7 @@ final class LeadershipTransfer {
                 && node.suspectedBy().isEmpty();
     }
 
-    private static boolean hasServices(ClusterState state, NodeId node) {
+    static boolean hasServices(ClusterState state, NodeId node) {
         return state.placements().values().stream().anyMatch(placement -> node.equals(placement.owner()));
     }
 }

@@ -116,13 +116,17 @@ public final class MembershipWiring {
         node.open(store); // closed first: then the log waits for no answer of it
         node.replicatedState().onState(this::stopWhenRemoved);
         node.replicatedState().onState(bootstrap::follow);
+        var cutLinks = new CutLinks(node.self(), node::state, new Leadership.OfLog(log));
         node.every(
-                LeadershipTransfer.INTERVAL, "leadership", new LeadershipTransfer(node.self(), node::state, log)::tick);
+                LeadershipTransfer.INTERVAL,
+                "leadership",
+                new LeadershipTransfer(node.self(), node::state, log, cutLinks)::tick);
         node.replicatedState().onState(state -> knownHistory.applied(state.lineage()));
         node.every(KnownHistory.SAVE_INTERVAL, "lineage", knownHistory::save);
         bootstrap.start((to, hello) -> greet(paths, to, hello));
         var problems = node.problems();
         problems.ask(address::problems);
+        problems.ask(cutLinks::problems);
         problems.ask(this::divergedMembers);
         problems.ask(knownHistory::problems);
         problems.ask(log::problems);
