@@ -421,6 +421,7 @@ public enum MessageId {
     TCP_PORT_UNUSABLE(7115, "TCP port {} of {} cannot be used"),
     UDP_PORT_UNUSABLE(7115, "UDP port {} of {} cannot be used"),
     STATE_DISK_TOO_SLOW(7116, "the state disk is too slow for an election"),
+    CLOCK_DIFFERS(7117, "its clock differs by more than a minute from that of {}"),
 
     // Alerts, metrics and history
     PROBLEM_OVER(8101, "over after {}: {}"),

@@ -33,6 +33,7 @@ public final class PeerLinks {
     private static final String PING = "ping";
     private static final String REACH = "reach";
     private static final String TAKE_OVER = "take-over";
+    private static final String TIME = "time";
     private static final String YES = "yes";
     private static final String NO = "no";
 
@@ -89,6 +90,13 @@ public final class PeerLinks {
         return ask(peer, TAKE_OVER, others).filter((MARK + YES)::equals).isPresent();
     }
 
+    /** The wall clock of a peer; empty if it does not answer, or runs an earlier version. */
+    public Optional<Long> wallMillis(PeerId peer) {
+        return ask(peer, TIME, List.of())
+                .filter(answer -> answer.matches(MARK + "\\d{1,18}"))
+                .map(answer -> Long.valueOf(answer.substring(1)));
+    }
+
     /** How many takeovers were announced to this peer. */
     public long takeovers() {
         return takeovers.get();
@@ -114,6 +122,9 @@ public final class PeerLinks {
     byte[] answer(byte[] question) {
         List<String> words = List.of(new String(question, UTF_8).substring(1).split(" ", -1));
         String verb = words.getFirst();
+        if (verb.equals(TIME)) {
+            return (MARK + System.currentTimeMillis()).getBytes(UTF_8);
+        }
         boolean reached = (verb.equals(REACH) || verb.equals(TAKE_OVER)) && allAnswer(words.subList(1, words.size()));
         if (reached && verb.equals(TAKE_OVER)) {
             takeovers.incrementAndGet();

@@ -13,7 +13,6 @@ import io.genericark.core.history.OperationId;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -263,9 +262,7 @@ public final class HistoryRecorder implements AutoCloseable {
         var all = Stream.concat(stored.operations().stream(), here.stream().map(part))
                 .distinct()
                 .toList();
-        var latest = all.subList(Math.max(0, all.size() - count), all.size()).stream()
-                .sorted(Comparator.comparingLong(Operation::atMillis).thenComparing(Operation::id))
-                .toList();
+        var latest = HistoryOrder.sorted(all.subList(Math.max(0, all.size() - count), all.size()));
         if (latest.size() == count) {
             var from = latest.isEmpty() ? Long.MAX_VALUE : latest.getFirst().atMillis();
             gaps.removeIf(gap -> gap.untilMillis() > 0 && gap.untilMillis() < from);

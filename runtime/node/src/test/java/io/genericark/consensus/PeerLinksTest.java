@@ -9,6 +9,7 @@ import io.genericark.store.voter.PeerId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ class PeerLinksTest {
             assertThat(standby.links().takeovers()).isZero();
             await().atMost(LIMIT).until(() -> witness.links().tryAnnounceTakeover(STANDBY, List.of(OWNER)));
             assertThat(standby.links().takeovers()).isPositive();
+            await().atMost(LIMIT).until(() -> witness.links().wallMillis(STANDBY), Optional::isPresent);
 
             trio.stop(OWNER);
             await().atMost(LIMIT).until(witness.links()::silent, Set.of(OWNER)::equals);

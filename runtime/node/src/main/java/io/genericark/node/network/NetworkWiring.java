@@ -3,7 +3,9 @@ package io.genericark.node.network;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
+import io.genericark.core.NodeId;
 import io.genericark.core.node.NodeView;
+import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Reconfiguration;
 import io.genericark.heartbeat.HeartbeatPaths;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -106,7 +109,22 @@ public final class NetworkWiring {
                 node.self(), settings.tcpRemote(), RemoteHosts::answers, node::state, node.log()::propose);
         node.problems().ask(remote::problems);
         node.every(remote.interval(), "remote hosts", remote::tick);
+        var clocks = new PeerClocks(network::activePeers, network::wallMillisOf, node.clocks()::wallMillis);
+        node.problems().ask(clocks::problems);
+        node.every(PeerClocks.INTERVAL, "peer clocks", clocks::tick);
         return network;
+    }
+
+    private List<NodeId> activePeers() {
+        return node.state().nodes().values().stream()
+                .filter(peer ->
+                        !peer.id().equals(node.self()) && peer.presence().mayAct())
+                .map(ClusterNode::id)
+                .toList();
+    }
+
+    private Optional<Long> wallMillisOf(NodeId peer) {
+        return node.log().consensus().flatMap(consensus -> consensus.links().wallMillis(new PeerId(peer.value())));
     }
 
     public HeartbeatPaths paths() {
