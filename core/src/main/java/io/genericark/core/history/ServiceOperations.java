@@ -176,7 +176,9 @@ final class ServiceOperations {
         if (node == null || step.applied.after().isCurrent(node.id(), before.incarnation())) {
             return Math.min(operation.atMillis(), step.applied.atMillis() - silentMillis(command, hierarchy));
         }
-        var wasSilent = !node.suspectedBy().isEmpty() || command instanceof Command.Suspect;
+        var wasSilent =
+                (!node.suspectedBy().isEmpty() && !signsOfOutage(step, before).isEmpty())
+                        || command instanceof Command.Suspect;
         return operation.atMillis() - (wasSilent ? state.promisedTiming().promiseNanos() / 1_000_000 : 0);
     }
 
@@ -246,13 +248,32 @@ final class ServiceOperations {
 
     /** The events that led to a failover, from the first failed check or the first suspicion. */
     private static List<ClusterEvent> causes(HistoryStep step, Hierarchy hierarchy, Placement before) {
-        var all = new ArrayList<>(signs(step, before));
+        var all = new ArrayList<>(signsOfOutage(step, before));
         hierarchy
                 .members()
                 .forEach(tag -> all.addAll(
                         step.failedChecks.getOrDefault(tag, Steps.NONE).kept()));
         all.sort(Comparator.comparingLong(ClusterEvent::index));
         return all;
+    }
+
+    /**
+     * The signs without the suspicions that are older than a promise: the other voters still acknowledged the owner then, so it served.
+     * That is not known if a voter has joined since, or if the loss is not the result of a suspicion or a last will.
+     */
+    private static List<ClusterEvent> signsOfOutage(HistoryStep step, Placement before) {
+        var signs = signs(step, before);
+        var state = step.applied.before();
+        var command = step.applied.submission().command();
+        if (signs.isEmpty()
+                || !(command instanceof Command.Suspect || command instanceof Command.ReportDeath)
+                || state.nodes().values().stream()
+                        .anyMatch(
+                                node -> node.joinedAtMillis() > signs.getFirst().atMillis())) {
+            return signs;
+        }
+        var from = step.applied.atMillis() - state.promisedTiming().promiseNanos() / 1_000_000;
+        return signs.stream().filter(sign -> sign.atMillis() >= from).toList();
     }
 
     /** The events about the owner before it was lost; empty if it is not lost. */
