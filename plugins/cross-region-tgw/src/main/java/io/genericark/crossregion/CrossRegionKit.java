@@ -17,6 +17,7 @@ import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
 import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.calls.CallBounds;
+import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Ec2Calls;
 import io.genericark.aws.calls.Endpoints;
 import io.genericark.aws.calls.Parallel;
@@ -189,7 +190,7 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
         return examine(ctx, seen -> {
             Examination examination = new Examination(settings, seen);
             List<Finding> all = new ArrayList<>(examination.missingRoutes());
-            all.addAll(examination.findings(ctx.timeLeft(), trier(ctx, settings)));
+            all.addAll(examination.findings(ctx.timeLeft(), trier(settings, CallBounds.of(ctx))));
             if (settings.clients().equals(Clients.UNSPECIFIED)) {
                 return all;
             }
@@ -206,8 +207,8 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
     public List<Finding> deepPreflight(KitContext ctx) throws KitException {
         CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         return examineWithoutRemarks(ctx, seen -> {
-            List<Finding> all =
-                    new ArrayList<>(new Examination(settings, seen).findings(ctx.timeLeft(), trier(ctx, settings)));
+            List<Finding> all = new ArrayList<>(
+                    new Examination(settings, seen).findings(ctx.timeLeft(), trier(settings, CallBounds.of(ctx))));
             Reconciliation<VipChange> plan = Decision.reconcile(settings, seen);
             if (seen.own().isPresent()) {
                 Topology walked = plan.service() == ServiceState.IN_SERVICE
@@ -219,10 +220,17 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
         });
     }
 
-    private Examination.Trier trier(KitContext ctx, CrossRegionSettings settings) {
+    @Override
+    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, Observation seen) throws KitException {
+        Examination.Trier trier = trier(
+                CrossRegionSettings.of(ctx.parameters()), CallBounds.of(ctx).forDryRuns());
+        return Examination.beforeMove(neededChanges(ctx, seen), trier);
+    }
+
+    private Examination.Trier trier(CrossRegionSettings settings, CallBounds bounds) {
         return place -> {
             RegionAccess where = settings.rights(place);
-            return new Ec2Writes(node.ec2Trial(settings.node(), where.region(), where.role(), CallBounds.of(ctx)));
+            return new Ec2Writes(node.ec2Trial(settings.node(), where.region(), where.role(), bounds));
         };
     }
 
@@ -235,6 +243,19 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
     @Override
     protected Observation observe(KitContext ctx) throws KitException {
         return read(ctx, Purpose.TAKEOVER);
+    }
+
+    /** A restore would succeed without the gateways of its own region, but would cut off the clients behind them. */
+    @Override
+    protected Observation observeForMove(KitContext ctx) throws KitException {
+        Observation seen = observe(ctx);
+        for (var unread : seen.failures().entrySet()) {
+            if (unread.getValue().kind() == Kind.TRANSIENT
+                    && seen.own().map(Eni::place).filter(unread.getKey()::is).isPresent()) {
+                throw unread.getValue();
+            }
+        }
+        return seen;
     }
 
     @Override

@@ -63,6 +63,18 @@ record Examination(CrossRegionSettings wanted, Observation seen) {
         return all;
     }
 
+    /** The dry runs before a planned move; see {@link Trial#beforeMove}. */
+    static List<List<DryRuns.Attempt>> beforeMove(List<VipChange> needed, Trier trier) {
+        return Trial.beforeMove(needed).stream()
+                .map(alternatives -> alternatives.stream()
+                        .map(write -> new DryRuns.Attempt(
+                                Trial.name(write),
+                                Severity.ERROR,
+                                () -> trier.at(write.place()).make(write)))
+                        .toList())
+                .toList();
+    }
+
     /**
      * The severity of a refused dry run. It is only a warning for a change that can stay pending, and for a source/dest
      * check that is off already.

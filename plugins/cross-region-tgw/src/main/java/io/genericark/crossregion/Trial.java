@@ -3,6 +3,7 @@ package io.genericark.crossregion;
 import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.observe.Observation;
+import io.genericark.aws.vip.plan.NextHop;
 import io.genericark.aws.vip.plan.VipChange;
 import io.genericark.aws.vip.plan.VipChange.RouteChange;
 import io.genericark.aws.vip.topology.Eni;
@@ -60,6 +61,20 @@ record Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
             }
         }
         return chosen;
+    }
+
+    /** What to try before a planned move. Clients need one write of each list: to the node's VPC, to its gateways, and to its interface. */
+    static List<List<VipChange>> beforeMove(List<VipChange> needed) {
+        return List.of(
+                needed.stream()
+                        .filter(it -> it instanceof RouteChange route && route.to() instanceof NextHop.ToEni)
+                        .toList(),
+                needed.stream()
+                        .filter(it -> it instanceof RouteChange route && route.to() instanceof NextHop.ToAttachment)
+                        .toList(),
+                needed.stream()
+                        .filter(VipChange.SourceDestCheckOff.class::isInstance)
+                        .toList());
     }
 
     /** A change, followed by the replacement of the route if it creates one: a route is created once, and replaced by each takeover. */

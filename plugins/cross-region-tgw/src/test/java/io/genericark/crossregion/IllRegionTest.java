@@ -8,6 +8,7 @@ import io.genericark.awssim.faults.Fault;
 import io.genericark.awssim.faults.IllRegion;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.LongStream;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A move from a region that is ill, in simulated time. {@code -Dark.illSeeds=200} runs 200 seeds, and {@code -Dark.illSeed=N} begins at N. */
+/** A move from or to a region that is ill, in simulated time. {@code -Dark.illSeeds=200} runs 200 seeds, and {@code -Dark.illSeed=N} begins at N. */
 @Tag("ci")
 final class IllRegionTest extends KitOnSampleNet {
 
@@ -70,6 +71,39 @@ final class IllRegionTest extends KitOnSampleNet {
             }
             assertThat(owner.longestCheck).isLessThanOrEqualTo(START);
             assertThat(owner.longestRepair).isLessThanOrEqualTo(SimulatedOwner.CHECK_INTERVAL);
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aMoveToAnIllRegionIsRefusedOrCompletes(long seed) throws Exception {
+        String region = net.b.region().name();
+        Map<String, String> before = net.targets(VIP);
+        simulate(seed, seed % 2 == 0 ? DEFAULT_CALL : WAN_CALL, owner -> {
+            IllRegion.of(region, seed).faults().forEach(owner.calls::add);
+            Optional<KitException> refusal = owner.prepareMove();
+            assertThat(net.targets(VIP)).isEqualTo(before);
+            if (refusal.isPresent()) {
+                assertThat(refusal.get().what()).contains(region);
+            } else {
+                owner.takeOver();
+                owner.violations.remove("the own region was not routed"); // a repair may write its gateway's table
+                assertThat(net.arrivals(ADDRESS)).containsEntry("b", net.b.eni());
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {Fault.ANY, "DescribeTransitGateways", "ReplaceRoute", "ReplaceTransitGatewayRoute"})
+    void aMoveIsRefusedForSilenceOfTheTargetsRegionOnly(String action) throws Exception {
+        simulate(0, WAN_CALL, owner -> {
+            owner.calls.add(Fault.on(net.a.region().name(), action).hang());
+            assertThat(owner.prepareMove()).isEmpty();
+
+            owner.calls.add(Fault.on(net.b.region().name(), action).hang());
+            assertThat(owner.prepareMove().map(KitException::what))
+                    .hasValueSatisfying(
+                            what -> assertThat(what).contains(net.b.region().name()));
         });
     }
 

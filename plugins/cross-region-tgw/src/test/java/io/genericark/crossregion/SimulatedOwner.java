@@ -91,6 +91,19 @@ final class SimulatedOwner implements AutoCloseable {
                 .forEach(violations::add);
     }
 
+    /** The first step of a planned move to this node. Returns why the kit refuses it. */
+    Optional<KitException> prepareMove() {
+        mayWrite = true; // dry runs have the names of writes
+        try {
+            kit.prepareMove(context("prepareMove", Duration.ofMinutes(2)));
+            return Optional.empty();
+        } catch (KitException e) {
+            return Optional.of(e);
+        } finally {
+            mayWrite = false;
+        }
+    }
+
     /** The restore, and the check that confirms it. Returns how long after the routes of its own region the service may start. */
     Duration takeOver() throws KitException {
         mayWrite = true;

@@ -11,6 +11,7 @@ import io.genericark.api.StandbyCheck;
 import io.genericark.aws.Ec2Kit;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.calls.CallBounds;
+import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.calls.WarmUpClients;
@@ -45,8 +46,8 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
             new ActionTimeouts(
                     Duration.ofMinutes(5), Duration.ofSeconds(20), Duration.ofSeconds(10), Duration.ofMinutes(2)));
 
-    /** The time limit for the read before a planned move, and again for the checks. The service still runs meanwhile. */
-    private static final Duration LONGEST_STEP = Duration.ofSeconds(10);
+    /** The time limit for examining the volume's key before a planned move. The service still runs meanwhile. */
+    private static final Duration LONGEST_KEY_CHECK = Duration.ofSeconds(5);
 
     private static final String END_THE_USE = "unmount it, or deactivate what holds it, such as an LVM volume group";
 
@@ -97,32 +98,22 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, observed -> examination(ctx, observed).findings(ctx.timeLeft()));
+        return examine(
+                ctx, observed -> examination(ctx, observed, CallBounds.of(ctx)).findings(ctx.timeLeft()));
     }
 
-    /** On the target, refuses the move if this node could not attach the volume, because the owner detaches it next. */
+    /** The plan's obstacles do not count, because the owner detaches the volume before the restore. */
     @Override
-    public void prepareMove(KitContext ctx) throws KitException {
-        if (ctx.move().filter(move -> move.side() == Side.OWNER).isPresent()) {
-            return;
-        }
-        Duration limit = Collections.min(List.of(LONGEST_STEP, ctx.timeLeft().dividedBy(3)));
-        ObservedVolume observed;
-        try {
-            observed = Parallel.call(limit, "reading from AWS", () -> observe(ctx));
-        } catch (KitException e) {
-            if (e.kind() == Kind.DENIED || Thread.currentThread().isInterrupted()) {
-                throw e;
-            }
-            ctx.log().info("the move goes on without a check of the attachment: {}", e.getMessage());
-            return;
-        }
-        examination(ctx, observed).requireAttachable(limit);
+    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, ObservedVolume observed) throws KitException {
+        Duration limit =
+                Collections.min(List.of(LONGEST_KEY_CHECK, ctx.timeLeft().dividedBy(3)));
+        return List.of(
+                examination(ctx, observed, CallBounds.of(ctx).forDryRuns()).trialOfMove(limit));
     }
 
-    private VolumeExamination examination(KitContext ctx, ObservedVolume observed) throws KitException {
+    private VolumeExamination examination(KitContext ctx, ObservedVolume observed, CallBounds bounds)
+            throws KitException {
         VolumeSettings settings = VolumeSettings.of(ctx.parameters());
-        CallBounds bounds = CallBounds.of(ctx);
         return new VolumeExamination(
                 settings,
                 observed,

@@ -6,7 +6,6 @@ import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.KeyAccess;
-import io.genericark.aws.calls.Parallel;
 import io.genericark.ebsvolume.VolumeChange.Force;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,36 +27,30 @@ record VolumeExamination(VolumeSettings wanted, ObservedVolume seen, VolumeApi t
      */
     private static final Set<String> ELSEWHERE = Set.of("VolumeInUse", "InvalidAttachment.NotFound", "IncorrectState");
 
-    /** Refuses a planned move after which this node could not attach the volume. What cannot be found out refuses nothing. */
-    void requireAttachable(Duration timeLeft) throws KitException {
+    /**
+     * The dry run before a planned move; none if the volume is attached here. Refuses the move if this node could not attach the volume for
+     * another reason. A key that cannot be examined within the limit refuses nothing.
+     */
+    List<DryRuns.Attempt> trialOfMove(Duration limit) throws KitException {
         Refusals refusals = new Refusals(wanted, seen);
         Optional<KitException> unsuitable = refusals.unsuitable();
         if (unsuitable.isPresent()) {
             throw unsuitable.get();
         }
         if (seen.here().isPresent()) {
-            return;
+            return List.of();
         }
         if (seen.disk() instanceof ObservedVolume.Disk.InUse(String uses)) {
             throw refusals.stillUsed(uses);
         }
         String name = refusals.freeDeviceName().orElseThrow(refusals::noDeviceName);
         String what = wanted.volume() + " could not be attached to this node";
-        try {
-            Parallel.call(timeLeft.dividedBy(2), "the dry run", () -> {
-                attachment(name).call().make();
-                return name;
-            });
-        } catch (KitException answer) {
-            if (answer.kind() == Kind.DENIED || Thread.currentThread().isInterrupted()) {
-                throw new KitException(answer.kind(), what, answer.why(), answer.next(), answer);
-            }
-        }
-        for (Finding it : key(timeLeft.dividedBy(2))) {
+        for (Finding it : key(limit)) {
             if (it.severity() == Severity.ERROR) {
                 throw new KitException(Kind.DENIED, what, it.what() + ": " + it.why(), it.next());
             }
         }
+        return List.of(attachment(name));
     }
 
     private DryRuns.Attempt attachment(String deviceName) {

@@ -17,6 +17,7 @@ import io.genericark.awssim.world.SimSubnet;
 import io.genericark.awssim.world.SimVolume;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,8 +71,8 @@ final class EbsVolumeFaultsTest extends FaultsContract {
     }
 
     @Override
-    protected boolean checksPermissionsBeforeAMove() {
-        return true;
+    protected Optional<String> dryRunOfAMove() {
+        return Optional.of("AttachVolume");
     }
 
     @Test

@@ -104,7 +104,7 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
 
     private List<Finding> dryRuns(KitContext ctx, ObservedRoutes observed) throws KitException {
         RouteTableSettings settings = RouteTableSettings.of(ctx.parameters());
-        VpcApi trial = trial(ctx, settings, observed.region());
+        VpcApi trial = trial(settings, observed.region(), CallBounds.of(ctx));
         List<DryRuns.Attempt> attempts = new ArrayList<>();
         for (RouteChange write : RouteTrial.writes(settings, observed)) {
             attempts.add(new DryRuns.Attempt(
@@ -117,6 +117,21 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
                             () -> trial.make(later))));
         }
         return DryRuns.of(ctx.timeLeft(), attempts);
+    }
+
+    /** A restore succeeds with one route, if the interface accepts its packets. */
+    @Override
+    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, ObservedRoutes observed) throws KitException {
+        RouteTableSettings settings = RouteTableSettings.of(ctx.parameters());
+        VpcApi trial = trial(settings, observed.region(), CallBounds.of(ctx).forDryRuns());
+        List<DryRuns.Attempt> routes = new ArrayList<>();
+        List<DryRuns.Attempt> check = new ArrayList<>();
+        for (RouteChange write : neededChanges(ctx, observed)) {
+            (write instanceof RouteChange.SwitchOffSourceDestCheck ? check : routes)
+                    .add(new DryRuns.Attempt(
+                            RouteTrial.name(settings, write), Severity.ERROR, () -> trial.make(write)));
+        }
+        return List.of(routes, check);
     }
 
     /** The severity of a refused dry run. If the source/dest check is off already, a refusal to switch it off is only a warning. */
@@ -175,8 +190,7 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
     }
 
     /** The kit's EC2 calls, all sent as dry runs. */
-    private VpcApi trial(KitContext ctx, RouteTableSettings settings, String region) throws KitException {
-        CallBounds bounds = CallBounds.of(ctx);
+    private VpcApi trial(RouteTableSettings settings, String region, CallBounds bounds) {
         return new VpcApi(
                 node.ec2Trial(settings.node(), region, Optional.empty(), bounds),
                 node.ec2Trial(settings.node(), region, settings.role(), bounds));

@@ -42,13 +42,18 @@ record EipExamination(AddressApi api, AddressApi trial) {
     /** The dry runs to make. The one that ends an association is possible only if there is one. */
     private List<DryRuns.Attempt> attempts(Associate it) {
         List<DryRuns.Attempt> attempts = new ArrayList<>();
-        attempts.add(new DryRuns.Attempt(
-                "ec2:AssociateAddress", Severity.ERROR, () -> trial.associate(it.address(), it.to(), it.privateIp())));
+        attempts.add(attempt(trial, it));
         it.address()
                 .association()
                 .ifPresent(before -> attempts.add(new DryRuns.Attempt(
                         "ec2:DisassociateAddress", Severity.ERROR, () -> trial.disassociate(it.address(), before))));
         return attempts;
+    }
+
+    /** The dry run of an association. */
+    static DryRuns.Attempt attempt(AddressApi trial, Associate it) {
+        return new DryRuns.Attempt(
+                "ec2:AssociateAddress", Severity.ERROR, () -> trial.associate(it.address(), it.to(), it.privateIp()));
     }
 
     private Finding internetGateway(ObservedAddresses.Interface own) {

@@ -49,6 +49,13 @@ final class EipPlan {
                 remarks);
     }
 
+    /** Fails unless the parameter eip identifies an address. */
+    static void requireAddress(EipSettings wanted, ObservedAddresses observed) throws KitException {
+        if (meant(wanted, observed).isEmpty() && withoutMatch(wanted, observed) != ServiceState.IN_SERVICE) {
+            throw unclear(wanted, observed);
+        }
+    }
+
     /** The association that a restore makes or has made; empty if that is impossible. */
     static Optional<Associate> association(EipSettings wanted, ObservedAddresses observed) {
         return meant(wanted, observed)

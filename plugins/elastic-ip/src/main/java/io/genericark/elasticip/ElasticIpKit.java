@@ -10,6 +10,7 @@ import io.genericark.api.Preflight;
 import io.genericark.aws.Ec2Kit;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.calls.CallBounds;
+import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.calls.WarmUpClients;
 import io.genericark.aws.identity.AwsNode;
@@ -76,6 +77,24 @@ public final class ElasticIpKit extends Ec2Kit<ObservedAddresses, EipChange> imp
                     node.ec2Trial(settings.node(), observed.region(), Optional.empty(), CallBounds.of(ctx)));
             return new EipExamination(api, trial).findings(settings, observed, ctx.timeLeft());
         });
+    }
+
+    /**
+     * The state of this node's interface refuses no move: before the restore, a child may assign the private address, and another service
+     * may take its Elastic IP away.
+     */
+    @Override
+    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, ObservedAddresses observed) throws KitException {
+        EipSettings settings = EipSettings.of(ctx.parameters());
+        EipPlan.requireAddress(settings, observed);
+        AddressApi trial = new AddressApi(node.ec2Trial(
+                settings.node(),
+                observed.region(),
+                Optional.empty(),
+                CallBounds.of(ctx).forDryRuns()));
+        return List.of(EipPlan.association(settings, observed).stream()
+                .map(it -> EipExamination.attempt(trial, it))
+                .toList());
     }
 
     @Override

@@ -116,6 +116,11 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
     }
 
     @Override
+    protected String region(KitContext ctx) throws KitException {
+        return region.of(Route53Settings.of(ctx.parameters()));
+    }
+
+    @Override
     protected List<Finding> surroundings() {
         return clients.clockFindings();
     }

@@ -1,9 +1,13 @@
 package io.genericark.aws;
 
+import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
+import io.genericark.api.KitException;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.identity.AwsNode;
+import io.genericark.aws.identity.NodeSettings;
+import io.genericark.aws.identity.ParameterReader;
 import java.util.List;
 
 /** A reconciling kit that calls EC2 as this node. */
@@ -24,6 +28,11 @@ public abstract class Ec2Kit<S, T extends Change> extends ReconcilingKit<S, T> {
     @Override
     public final KitDescriptor descriptor() {
         return descriptor;
+    }
+
+    @Override
+    protected String region(KitContext ctx) throws KitException {
+        return node.region(ParameterReader.read(() -> NodeSettings.withoutEni(ctx.parameters())));
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.genericark.api.Preflight.Severity;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Warmable;
 import io.genericark.aws.Change.Necessity;
+import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.GracePeriod;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
@@ -21,7 +22,6 @@ import io.genericark.aws.calls.Scheduler;
 import io.genericark.aws.calls.WarmUpClients;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  *       service}. In service, a missing change or an unread part means DRIFTED, and an obstacle is a warning. A failed read is UNKNOWN.
  *       A check that contradicts a recent restore is DRIFTED, until a recover fails; see {@link RecentRestores}.
  *   <li>dry run: observe and plan.
- *   <li>{@code prepareMove}: observe and plan on the target, and discard the result.
+ *   <li>{@code prepareMove}: on the target, observe, plan, and make dry runs. What would fail the restore refuses the move.
  *   <li>warm-up: {@code warmUp}.
  * </ul>
  *
@@ -51,9 +51,6 @@ import java.util.stream.Stream;
  * @param <T> the changes
  */
 public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit, Plannable, Warmable, MovePreparation {
-
-    /** The longest time by which the preparation delays a move. */
-    private static final Duration LONGEST_PREPARATION = Duration.ofSeconds(3);
 
     final Scheduler scheduler;
 
@@ -90,6 +87,40 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     /** Reads everything for a {@code recover}, which may use what slow reads have found since an earlier action began them. */
     protected S observeForRepair(KitContext ctx) throws KitException {
         return observe(ctx);
+    }
+
+    /** Reads everything on the target of a planned move. Fails if any part of this node's own region does not answer. */
+    protected S observeForMove(KitContext ctx) throws KitException {
+        return observe(ctx);
+    }
+
+    /** The region whose API a restore on this node cannot do without, for messages. */
+    protected String region(KitContext ctx) throws KitException {
+        return "AWS";
+    }
+
+    /**
+     * The writes that the target of a planned move tries as dry runs. AWS must allow one of each list.
+     *
+     * @throws KitException if the state shows that the restore would fail
+     */
+    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, S seen) throws KitException {
+        var _ = neededChanges(ctx, seen);
+        return List.of();
+    }
+
+    /** The changes without which the resource would not be in service here. Throws the obstacle if no change can achieve that. */
+    protected final List<T> neededChanges(KitContext ctx, S seen) throws KitException {
+        Reconciliation<T> plan = plan(ctx.parameters(), seen);
+        if (plan.service() == ServiceState.IN_SERVICE) {
+            return List.of();
+        }
+        if (plan.changes().isEmpty() && !plan.obstacles().isEmpty()) {
+            throw plan.obstacles().getFirst();
+        }
+        return plan.changes().stream()
+                .filter(change -> change.necessity() == Necessity.NEEDED)
+                .toList();
     }
 
     /** Reads what a {@code quickCheck} needs, if that is less than everything. */
@@ -142,21 +173,17 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         }
     }
 
-    /** Leaves the target with credentials, clients and connections. Refuses nothing: the restore reads again, and has more time. */
+    /** Refuses a move to a node whose restore would fail. Also leaves the target with credentials, clients and connections. */
     @Override
     public void prepareMove(KitContext ctx) throws KitException {
         if (ctx.move().filter(move -> move.side() == MovePreparation.Side.OWNER).isPresent()) {
             return;
         }
-        Duration limit =
-                Collections.min(List.of(LONGEST_PREPARATION, ctx.timeLeft().dividedBy(2)));
-        try {
-            var _ = read(ctx, limit, it -> plan(it.parameters(), observe(it)));
-        } catch (KitException e) {
-            if (Thread.currentThread().isInterrupted()) {
-                throw e;
-            }
-            ctx.log().info("the move goes on without a first read: {}", e.getMessage());
+        TargetCheck check = new TargetCheck(ctx, scheduler, pause);
+        String region = check.read("the name of its region", () -> region(ctx));
+        S seen = check.read(region, () -> observeForMove(ctx));
+        for (List<DryRuns.Attempt> alternatives : trialOfMove(ctx, seen)) {
+            check.requireAny(region, alternatives);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.genericark.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.KitContext;
@@ -34,5 +35,44 @@ class MovePreparationTest {
         kit.where("a", "mine").where("b", "theirs").restore(ContractContext.open(kit, "it", Map.of()));
 
         assertThat(kit.writes).containsExactly("b");
+    }
+
+    @Test
+    void aReadThatFailsForAMomentIsRepeated() throws KitException {
+        failReads(2);
+
+        kit.prepareMove(on(MovePreparation.Side.TARGET));
+
+        assertThat(kit.looks).hasSize(3);
+    }
+
+    @Test
+    void aReadThatKeepsFailingRefusesTheMoveButNoRestore() throws KitException {
+        failReads(8);
+
+        assertThatThrownBy(() -> kit.prepareMove(on(MovePreparation.Side.TARGET)))
+                .hasMessage("this node cannot read AWS: the map was not read: it is busy");
+
+        kit.restore(ContractContext.open(kit, "it", Map.of()));
+        assertThat(kit.writes).containsExactly("a");
+    }
+
+    @Test
+    void anObstacleRefusesTheMoveOnlyIfNoChangeCouldPutTheResourceInService() throws KitException {
+        var obstacle = new KitException(KitException.Kind.DENIED, "c cannot be written", "it is foreign", "");
+        kit.obstacles.add(obstacle);
+        kit.prepareMove(on(MovePreparation.Side.TARGET));
+
+        kit.world.clear();
+
+        assertThatThrownBy(() -> kit.prepareMove(on(MovePreparation.Side.TARGET)))
+                .isSameAs(obstacle);
+    }
+
+    private void failReads(int times) {
+        for (int i = 0; i < times; i++) {
+            kit.failingChecks.add(
+                    new KitException(KitException.Kind.TRANSIENT, "the map was not read", "it is busy", "wait"));
+        }
     }
 }

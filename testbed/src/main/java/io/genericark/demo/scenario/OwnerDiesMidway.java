@@ -49,7 +49,8 @@ final class OwnerDiesMidway implements Scenario {
         cluster.timeline().add("demo", HELD_UP + " in " + regions.regionOf(second) + " gets no answer");
         aws.hang(regions.regionOf(second), HELD_UP);
         var before = aws.performed(clientPath().writeActions());
-        cluster.order(first, "ark switchover " + DemoResources.WEB + " --to " + second + " --yes --no-wait");
+        // Without --force, the dry run of that write would refuse the move.
+        cluster.order(first, "ark switchover " + DemoResources.WEB + " --to " + second + " --yes --force --no-wait");
         Waiting.until(
                 HELD_UP + " of " + second + " waits for its answer",
                 () -> aws.isWaiting(regions.instance(second), regions.regionOf(second), HELD_UP));

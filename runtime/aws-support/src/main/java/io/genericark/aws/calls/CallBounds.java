@@ -97,6 +97,11 @@ public final class CallBounds {
         return new CallBounds(left, attempt, scheduler, new AtomicReference<>(GracePeriod.of(attempt)));
     }
 
+    /** Bounds for dry runs. One that arrives after the lease has ended does no harm, so it may take the {@link GracePeriod}. */
+    public CallBounds forDryRuns() {
+        return new CallBounds(timeLeft, GracePeriod.of(attempt), scheduler, readAttempt);
+    }
+
     CallBounds on(Scheduler other) {
         return new CallBounds(timeLeft, attempt, other, readAttempt);
     }

@@ -17,7 +17,7 @@ import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 
 /**
- * Dry runs of writes for a preflight, through the same code that makes the real writes. The calls go through
+ * Dry runs of writes for a preflight or a planned move, through the same code that makes the real writes. The calls go through
  * {@link AwsClients#trier}, which sends nothing but dry runs. EC2 promises to check only whether the caller may do it: quotas, states
  * and whatever else a write needs have to be read.
  */
@@ -77,12 +77,29 @@ public final class DryRuns {
         return List.copyOf(findings);
     }
 
+    /**
+     * Makes one attempt on this thread.
+     *
+     * @throws KitException unless EC2 answers that it would allow the write
+     */
+    public static void require(Attempt attempt) throws KitException {
+        KitException answer = answer(attempt);
+        if (!isAllowed(attempt, answer)) {
+            throw new KitException(
+                    answer.kind(), "the dry run of " + attempt.what() + " failed", answer.why(), answer.next(), answer);
+        }
+    }
+
+    private static boolean isAllowed(Attempt attempt, KitException answer) {
+        return AwsErrors.hasCode(answer, Set.of(WOULD_SUCCEED)) || AwsErrors.hasCode(answer, attempt.expected());
+    }
+
     private static Finding finding(Attempt attempt) {
         KitException answer = answer(attempt);
         if (answer.getCause() != null && WrongTime.isReasonFor(answer.getCause())) {
             answer = answer(attempt);
         }
-        return AwsErrors.hasCode(answer, Set.of(WOULD_SUCCEED)) || AwsErrors.hasCode(answer, attempt.expected())
+        return isAllowed(attempt, answer)
                 ? new Finding(Severity.OK, attempt.what(), "this node may do it (dry run)", "")
                 : PreflightFindings.refused(attempt.what(), attempt.whenRefused(), answer);
     }

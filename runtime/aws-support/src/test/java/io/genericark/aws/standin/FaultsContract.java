@@ -1,6 +1,7 @@
 package io.genericark.aws.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
@@ -216,21 +218,41 @@ public abstract class FaultsContract {
     }
 
     @Test
-    final void aMoveIsNotRefusedBecauseItsFirstReadFails() throws KitException {
+    final void aMoveIsRefusedIfItsTargetCannotReadItsRegion() throws KitException {
         Fault.Scope read = Fault.on(Fault.ANY, readAction());
-        for (Fault fault :
-                checksPermissionsBeforeAMove() ? List.of(read.hang()) : List.of(read.denied(), read.hang())) {
-            Run run = on();
-            aws.sim().faults().add(fault);
-            ((MovePreparation) run.kit).prepareMove(run.ctx.within(SHORT));
-            assertThat(run.ctx.logLines()).anyMatch(line -> line.contains("the move goes on"));
-            aws.sim().faults().clear();
-        }
+        Run run = on();
+        aws.sim().faults().add(read.denied());
+        assertThatThrownBy(() -> prepareMove(run)).hasMessageContaining("this node's role lacks");
+
+        aws.sim().faults().clear();
+        aws.sim().faults().add(read.hang());
+        run.ctx.within(Duration.ofSeconds(2));
+        assertThatThrownBy(() -> prepareMove(run)).hasMessageFindingMatch("cannot read [a-z]+-[a-z]+-[0-9]");
     }
 
-    /** Whether the target of a planned move refuses it for a missing permission. */
-    protected boolean checksPermissionsBeforeAMove() {
-        return false;
+    @Test
+    final void aMoveIsRefusedOnlyIfItsDryRunKeepsFailing() throws KitException {
+        String before = target();
+        Fault failing = Fault.on(Fault.ANY, dryRunOfAMove().orElse(write())).error("Unavailable", 503);
+        aws.sim().faults().add(failing.times(2));
+        prepareMove(on());
+
+        if (dryRunOfAMove().isPresent()) {
+            aws.sim().faults().add(failing);
+            assertThatThrownBy(() -> prepareMove(on())).hasMessageFindingMatch("cannot write to [a-z]+-[a-z]+-[0-9]");
+        } else {
+            assertThat(aws.calls()).doesNotContain(write());
+        }
+        assertThat(target()).isEqualTo(before);
+    }
+
+    /** The write that the target of a planned move tries; empty if AWS has no dry run for it. */
+    protected Optional<String> dryRunOfAMove() {
+        return Optional.of(write()).filter(trial()::equals);
+    }
+
+    private static void prepareMove(Run run) throws KitException {
+        ((MovePreparation) run.kit).prepareMove(run.ctx);
     }
 
     private static List<String> examined(Run run) throws KitException {
