@@ -74,6 +74,7 @@ public final class HardMode {
             faults.add(calls.denied().about(table.id().value()));
         }
         UnrelatedObjects.addZones(world, 101);
+        world.changeDns(dns -> dns.changesTake(Duration.ofMillis(400)));
         world.stopDelay(seconds(60, 180));
         world.volumeDelay(seconds(1, 10));
         world.transitDelay(seconds(2, 15));

@@ -287,6 +287,23 @@ class Route53Test {
     }
 
     @Test
+    void aZoneRefusesChangesWhileItProcessesOne() {
+        String other = create("example.org");
+        world.changeDns(zones -> zones.changesTake(Duration.ofSeconds(1)));
+        change(zone, ChangeAction.CREATE, a("db.example.com", 10, "10.0.0.1"));
+
+        assertRefused(
+                () -> change(zone, ChangeAction.CREATE, a("web.example.com", 10, "10.0.0.2")),
+                "PriorRequestNotComplete",
+                "still being processed");
+        change(other, ChangeAction.CREATE, a("db.example.org", 10, "10.0.0.1"));
+
+        now.updateAndGet(before -> before.plusSeconds(1));
+        change(zone, ChangeAction.CREATE, a("web.example.com", 10, "10.0.0.2"));
+        assertThat(values(zone, "web.example.com.")).containsExactly("10.0.0.2");
+    }
+
+    @Test
     void faultsAndQuotasSpeakRoute53sWords() {
         sim.faults().add(Fault.on(Fault.ANY, "GetHostedZone").throttle().times(1));
         assertRefused(() -> dns.getHostedZone(r -> r.id(zone)), "Throttling", "Rate exceeded");

@@ -3,6 +3,7 @@ package io.genericark.route53;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.calls.AwsCall;
+import io.genericark.aws.calls.AwsErrors;
 import io.genericark.aws.calls.CallBounds;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +159,7 @@ record DnsApi(String region, Route53Client client, CallBounds bounds, Turn turn)
                         Kind.TRANSIENT,
                         what,
                         "it changed between the read and the write (" + text + ")",
-                        "nothing; it is retried automatically",
+                        AwsErrors.RETRY,
                         refused)
                 : new KitException(
                         Kind.DENIED,

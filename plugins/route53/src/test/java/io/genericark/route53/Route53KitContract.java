@@ -291,27 +291,29 @@ abstract class Route53KitContract {
     }
 
     @Test
-    @DisplayName("a throttled write is repeated as the file says: so often, in such pauses")
+    @DisplayName("a throttled write is repeated more often than the file says, with growing pauses")
     void throttled() throws KitException {
         zone.with(RRType.A, 10, nodes.b().privateIp());
         Run run = on(nodes.a());
-        aws.disturb(WRITE, Trouble.THROTTLED, 2);
+        aws.disturb(WRITE, Trouble.THROTTLED, 4);
         run.kit.restore(run.ctx);
         assertThat(zone.values(RRType.A)).isEqualTo(nodes.a().privateIp());
-        assertThat(run.ctx.passed()).containsExactly(Duration.ofSeconds(2), Duration.ofSeconds(2));
-        assertWrites(WRITE, WRITE, WRITE);
+        assertThat(run.ctx.passed()).hasSize(4).isSorted().doesNotHaveDuplicates();
+        assertWrites(WRITE, WRITE, WRITE, WRITE, WRITE);
     }
 
     @Test
-    @DisplayName("a write that is throttled more often than the file has tries fails TRANSIENT")
+    @DisplayName("a write that is throttled for the action's whole time fails TRANSIENT, and promises no retry")
     void throttledTooOften() throws KitException {
         zone.with(RRType.A, 10, nodes.b().privateIp());
         tune("ROUTE53_RECORD_TRY_COUNT=2", "ROUTE53_RECORD_INTERVAL=1");
         Run run = on(nodes.a());
-        aws.disturb(WRITE, Trouble.THROTTLED, 3);
-        assertThat(failedRestore(run).kind()).isEqualTo(Kind.TRANSIENT);
-        assertThat(run.ctx.passed()).containsExactly(Duration.ofSeconds(1));
-        assertWrites(WRITE, WRITE);
+        run.ctx.within(Duration.ofSeconds(15));
+        aws.disturb(WRITE, Trouble.THROTTLED, 100);
+        KitException failure = failedRestore(run);
+        assertThat(failure.kind()).isEqualTo(Kind.TRANSIENT);
+        assertThat(failure).hasMessageContaining("is throttled").hasMessageNotContaining("retried");
+        assertThat(run.ctx.timeLeft()).isBetween(Duration.ZERO, Duration.ofSeconds(2));
     }
 
     @Test

@@ -131,6 +131,18 @@ final class Route53TimesTest {
                         (int) Duration.between(Instant.EPOCH, now.get()).toSeconds() + 1);
     }
 
+    @Test
+    void aRestoreWaitsForAZoneThatIsBusyWithAnotherChange() throws KitException {
+        world.changeDns(dns -> dns.changesTake(Duration.ofSeconds(10)));
+        kit.restore(resource("db", "10.0.0.1"));
+        ContractContext second = resource("web", "10.0.0.2");
+
+        kit.restore(second);
+
+        assertThat(calls("ChangeResourceRecordSets")).extracting(Call::error).contains("PriorRequestNotComplete");
+        assertThat(kit.quickCheck(second)).isInstanceOf(Health.Healthy.class);
+    }
+
     private String warning(ContractContext ctx) {
         return kit.quickCheck(ctx) instanceof Health.Healthy healthy
                 ? healthy.warning().orElse("healthy without warning")

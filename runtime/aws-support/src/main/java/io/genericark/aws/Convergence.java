@@ -5,6 +5,7 @@ import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.api.Plannable.Step;
 import io.genericark.aws.Change.Necessity;
+import io.genericark.aws.calls.AwsErrors;
 import io.genericark.aws.calls.GracePeriod;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
@@ -52,10 +53,9 @@ final class Convergence<S, T extends Change> {
     private final KitContext ctx;
     private final Pause pause;
     private final TargetProgress attempts;
-    private final RetryPolicy persistence;
+    private final Backoff backoff;
     private final Semaphore underWay;
     private final Set<Step> awaited = new HashSet<>();
-    private Duration nextPause;
     private int checksAfterWriting;
     private boolean allWritten;
     private boolean waitFollows;
@@ -75,9 +75,9 @@ final class Convergence<S, T extends Change> {
         this.kit = kit;
         this.observer = observer;
         this.planner = planner;
-        this.persistence = kit.persistence(ctx);
+        RetryPolicy persistence = kit.persistence(ctx);
         this.attempts = new TargetProgress(persistence.attempts());
-        this.nextPause = persistence.firstPause();
+        this.backoff = new Backoff(persistence);
         this.underWay = new Semaphore(kit.width());
         this.ctx = ctx;
         this.pause = pause;
@@ -196,7 +196,7 @@ final class Convergence<S, T extends Change> {
         }
         return plan.changes().stream().noneMatch(change -> attempts.isLeft(targetOf(change)))
                 && checksAfterWriting < CHECKS_AFTER_WRITING
-                && graceLeft().compareTo(nextPause) > 0;
+                && graceLeft().compareTo(backoff.next()) > 0;
     }
 
     /**
@@ -211,8 +211,8 @@ final class Convergence<S, T extends Change> {
             } catch (KitException e) {
                 if (e.kind() != Kind.TRANSIENT
                         || Thread.currentThread().isInterrupted()
-                        || timeLeft.get().compareTo(nextPause.multipliedBy(2)) <= 0) {
-                    throw unseen(before != null && Parallel.isCutOff(e) ? before : e);
+                        || timeLeft.get().compareTo(backoff.next().multipliedBy(2)) <= 0) {
+                    throw AwsErrors.withoutRetry(unseen(before != null && Parallel.isCutOff(e) ? before : e));
                 }
                 before = e;
                 ctx.log().info("reading again: {}", e.getMessage());
@@ -273,7 +273,7 @@ final class Convergence<S, T extends Change> {
                         .filter(change -> !isPending(change))
                         .allMatch(change -> attempts.isLeft(targetOf(change)));
         if (left || ++checksAfterWriting > CHECKS_BEFORE_GOING_ON) {
-            throw attempts.missing(plan.changes());
+            throw AwsErrors.withoutRetry(attempts.missing(plan.changes()));
         }
         return restOrGiveUp(plan);
     }
@@ -307,6 +307,9 @@ final class Convergence<S, T extends Change> {
         allWritten = isWritten(plan);
         List<KitException> failures =
                 outcomes.values().stream().flatMap(Optional::stream).toList();
+        if (failures.stream().anyMatch(AwsErrors::isThrottled)) {
+            backoff.throttled();
+        }
         Reasons.byCause(failures).forEach(failure -> ctx.log().warn("{}", failure.getMessage()));
         return outcomes.keySet().stream().filter(attempts::isFailed).allMatch(attempts::isLeft);
     }
@@ -365,19 +368,19 @@ final class Convergence<S, T extends Change> {
     }
 
     private boolean restOrGiveUp(Reconciliation<T> plan) throws KitException {
-        if (timeFor(plan).compareTo(nextPause) <= 0) {
+        if (timeFor(plan).compareTo(backoff.next()) <= 0) {
             if (isOnlyPending(plan)) {
                 return false;
             }
-            throw attempts.missing(plan.changes());
+            throw AwsErrors.withoutRetry(attempts.missing(plan.changes()));
         }
         rest();
         return true;
     }
 
     private void rest() throws KitException {
-        sleep(nextPause);
-        nextPause = persistence.after(nextPause);
+        sleep(backoff.next());
+        backoff.advance();
     }
 
     private void sleep(Duration time) throws KitException {

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param firstPause before the second attempt
  * @param longestPause the limit for the pauses, each of which is twice the previous one
- * @param attempts the most writes to one target
+ * @param attempts the most writes to one target. Throttled writes do not count, and have their own pauses
  */
 public record RetryPolicy(Duration firstPause, Duration longestPause, int attempts) {
 

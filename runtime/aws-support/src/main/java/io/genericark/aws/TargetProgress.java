@@ -3,6 +3,7 @@ package io.genericark.aws;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.Change.Necessity;
+import io.genericark.aws.calls.AwsErrors;
 import io.genericark.aws.calls.Parallel;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +31,7 @@ final class TargetProgress {
     private final Map<String, KitException> failed = new HashMap<>();
     private final Map<String, Integer> made = new HashMap<>();
 
-    /** @param most the most writes to one target */
+    /** @param most the most writes to one target, without those that are throttled */
     TargetProgress(int most) {
         this.most = most;
     }
@@ -42,7 +43,9 @@ final class TargetProgress {
 
     /** Records an attempt: why it failed, or that it succeeded. */
     void record(String target, Optional<KitException> failure) {
-        made.merge(target, 1, Integer::sum);
+        if (failure.filter(AwsErrors::isThrottled).isEmpty()) {
+            made.merge(target, 1, Integer::sum);
+        }
         if (failure.isPresent()) {
             failed.put(target, failure.get());
         } else {

@@ -367,6 +367,21 @@ class ReconcilingKitTest {
     }
 
     @Test
+    void throttlingUsesUpNoAttemptsAndItsPausesAreUneven() throws KitException {
+        kit.persistence = RetryPolicy.every(Duration.ofSeconds(3), 2);
+        kit.where("a", "theirs");
+        for (int i = 0; i < 10; i++) {
+            kit.incident("a", ToyKit.throttled());
+        }
+        kit.incident("a", ToyKit.refused(TRANSIENT)).restore(ctx);
+        assertThat(kit.writes).hasSize(12);
+        assertThat(ctx.passed().subList(5, 10))
+                .doesNotHaveDuplicates()
+                .allSatisfy(pause -> assertThat(pause).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2)));
+        assertThat(ctx.passed().getLast()).isEqualTo(Duration.ofSeconds(3));
+    }
+
+    @Test
     @DisplayName("a write waits for its turn before it passes the gate")
     void turn() throws KitException {
         ctx.gateClosesAfter(1);

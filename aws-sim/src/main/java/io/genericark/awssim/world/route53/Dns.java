@@ -3,6 +3,7 @@ package io.genericark.awssim.world.route53;
 import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.model.IdSource;
 import io.genericark.awssim.model.ResourceId.VpcId;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -25,6 +26,8 @@ public final class Dns {
     private final InstantSource clock;
     private final Map<String, HostedZone> zones;
     private final Map<String, Submitted> changes;
+    private final Map<String, Instant> busyUntil = new LinkedHashMap<>();
+    private Duration changeTime = Duration.ZERO;
 
     /** A change that was accepted. */
     public record Submitted(String id, Instant at) {}
@@ -41,7 +44,16 @@ public final class Dns {
     }
 
     public Dns copy() {
-        return new Dns(ids, clock, zones, changes);
+        Dns copy = new Dns(ids, clock, zones, changes);
+        copy.busyUntil.putAll(busyUntil);
+        copy.changeTime = changeTime;
+        return copy;
+    }
+
+    /** Sets how long a zone is busy with each later change of its records, and refuses other changes. At first that takes no time. */
+    public Dns changesTake(Duration time) {
+        changeTime = time;
+        return this;
     }
 
     /** A new zone with its NS and SOA record sets; private when a VPC is given. */
@@ -127,7 +139,14 @@ public final class Dns {
 
     /** Makes all changes or none. */
     public Submitted change(String zoneId, List<RecordChange> batch) {
+        if (clock.instant().isBefore(busyUntil.getOrDefault(zoneId, Instant.MIN))) {
+            throw AwsError.badRequest(
+                    "PriorRequestNotComplete", "An earlier change of this zone is still being processed.");
+        }
         put(zone(zoneId).withRecords(ChangeBatch.apply(zone(zoneId), batch)));
+        if (changeTime.isPositive()) {
+            busyUntil.put(zoneId, clock.instant().plus(changeTime));
+        }
         return submitted();
     }
 

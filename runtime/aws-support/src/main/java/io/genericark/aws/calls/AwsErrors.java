@@ -58,7 +58,10 @@ public final class AwsErrors {
             Pattern.compile("(service control|resource control|VPC endpoint|session) policy|permissions boundary");
 
     private static final String NO_STEP = "";
-    private static final String RETRY = "nothing; it is retried automatically";
+
+    /** The advice for a failure that passes by itself, while an action retries; see {@link #withoutRetry}. */
+    public static final String RETRY = "nothing; it is retried automatically";
+
     /** The usual reason why a node gets no answer: its only way out was the address that moves. */
     private static final String OWN_WAY =
             "give this node its own way to AWS, which does not depend on the service's address"
@@ -143,6 +146,18 @@ public final class AwsErrors {
     /** Whether AWS has answered with one of these error codes. */
     public static boolean hasCode(KitException failure, Set<String> codes) {
         return failure.getCause() instanceof AwsServiceException error && codes.contains(codeOf(error));
+    }
+
+    /** The failure as an action reports it that gives up: without the promise of a retry. */
+    public static KitException withoutRetry(KitException failure) {
+        return failure.next().equals(RETRY)
+                ? new KitException(
+                        failure.kind(),
+                        failure.what(),
+                        failure.why(),
+                        "check the AWS Health Dashboard and what else in this account calls that API, then try again",
+                        failure.getCause())
+                : failure;
     }
 
     /** Whether a failure is only throttling, which passes by itself. */
