@@ -288,6 +288,11 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
     }
 
     @Override
+    protected String effectOfPending(Observation seen, List<VipChange> pending) {
+        return AffectedClients.ofPending(pending, seen.topology());
+    }
+
+    @Override
     protected int width() {
         return WIDTH;
     }

@@ -113,7 +113,7 @@ record Decision(PlanRequest request, Plan plan, List<VipChange> withheld, Topolo
                 String next = why.kind() == Kind.TRANSIENT
                         ? "nothing; it is read again, and its routes are repaired"
                         : why.next();
-                lines.add(Plan.unread(UnreadClients.named(place, seen.topology()), seen.topology(), next)
+                lines.add(Plan.unread(AffectedClients.named(place, seen.topology()), seen.topology(), next)
                         .toString());
             }
         }

@@ -89,7 +89,7 @@ record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules a
                 .forEach(unread -> all.add(new Preflight.Finding(
                         Preflight.Severity.UNKNOWN,
                         "the paths through " + unread,
-                        UnreadClients.named(unread, topology).reason(),
+                        AffectedClients.named(unread, topology).reason(),
                         "")));
         return all;
     }

@@ -196,6 +196,25 @@ final class IllRegionTest extends KitOnSampleNet {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void pendingWritesHaveOneTextThatNamesTheRegionAndItsClients(boolean throttled) throws Exception {
+        simulate(0, WAN_CALL, owner -> {
+            Fault.Scope writes = Fault.on(net.a.region().name(), "Replace*");
+            owner.calls.add(throttled ? writes.throttle() : writes.hang());
+            owner.takeOver();
+            String text = ((Health.Drifted) owner.health).reason();
+            assertThat(text)
+                    .contains("changes pending", "clients in " + net.a.region().name() + " (10.10.0.0/16)", "Next: ");
+
+            for (int i = 0; i < 4; i++) {
+                owner.nextCheck();
+                assertThat(owner.health).isEqualTo(Health.drifted(text));
+                assertThat(owner.warning.get()).isEqualTo(text);
+            }
+        });
+    }
+
     private void slowReads(SimulatedOwner owner, int millis) {
         for (String reads : new String[] {"Describe*", "Search*"}) {
             owner.calls.add(Fault.on(net.a.region().name(), reads).latency(Duration.ofMillis(millis)));

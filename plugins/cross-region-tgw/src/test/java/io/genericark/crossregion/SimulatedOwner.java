@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** Node-b takes a VIP over from node-a, and calls the kit as a node does, in simulated time. */
 final class SimulatedOwner implements AutoCloseable {
@@ -34,6 +35,9 @@ final class SimulatedOwner implements AutoCloseable {
 
     final List<String> history = new CopyOnWriteArrayList<>();
     final Map<String, String> parameters = new HashMap<>();
+    /** The warnings of the last action, as the kit-host joins them. */
+    Supplier<String> warning = () -> "";
+
     Health health = Health.unknown("not checked yet");
     Duration longestCheck = Duration.ZERO;
     Duration longestRepair = Duration.ZERO;
@@ -156,6 +160,7 @@ final class SimulatedOwner implements AutoCloseable {
                 .callsAtMost(longestCall)
                 .owned(new Ownership(
                         Optional.of("node-b"), Optional.of("node-a"), Optional.empty(), Ownership.Cause.FAILOVER));
+        warning = () -> String.join("; ", fixed.warnings());
         return (KitContext) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {KitContext.class},

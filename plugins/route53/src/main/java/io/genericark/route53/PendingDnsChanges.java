@@ -4,7 +4,6 @@ import io.genericark.api.KitException;
 import io.genericark.route53.DnsApi.Accepted;
 import io.genericark.route53.DnsApi.State;
 import io.genericark.route53.Tunables.Tries;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,11 +21,8 @@ final class PendingDnsChanges {
     private final Map<String, Followed> byTag = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
 
-    private record Followed(String changeId, long acceptedAt, long askedAt, int asked) {
-        Followed askedAgain(long now) {
-            return new Followed(changeId, acceptedAt, now, asked + 1);
-        }
-    }
+    /** @param remark stays the same until the next question, because each new text is an event */
+    private record Followed(String changeId, long askedAt, int asked, String remark) {}
 
     PendingDnsChanges(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -34,11 +30,10 @@ final class PendingDnsChanges {
 
     /** Tracks this change of the resource from now on, instead of any earlier one. */
     void accepted(String tag, Accepted change) {
-        long now = nanoTime.getAsLong();
         if (change.state() == State.INSYNC) {
             byTag.remove(tag);
         } else {
-            byTag.put(tag, new Followed(change.changeId(), now, now, 0));
+            byTag.put(tag, new Followed(change.changeId(), nanoTime.getAsLong(), 0, pending(change.changeId(), USUAL)));
         }
     }
 
@@ -53,28 +48,27 @@ final class PendingDnsChanges {
             return Optional.empty();
         }
         long now = nanoTime.getAsLong();
-        Duration since = Duration.ofNanos(now - followed.acceptedAt());
         if (now - followed.askedAt() < tries.interval().toNanos()) {
-            return Optional.of(pending(followed, since, tries));
+            return Optional.of(followed.remark());
         }
-        Followed asked = followed.askedAgain(now);
+        String id = followed.changeId();
+        int asked = followed.asked() + 1;
+        String remark;
         try {
-            if (api.state(followed.changeId()) == State.INSYNC) {
+            if (api.state(id) == State.INSYNC) {
                 byTag.remove(tag, followed);
                 return Optional.empty();
             }
-            byTag.replace(tag, followed, asked);
-            return Optional.of(pending(asked, since, tries));
+            remark = pending(id, asked >= tries.count() ? UNUSUAL : USUAL);
         } catch (KitException e) {
-            byTag.replace(tag, followed, asked);
-            return Optional.of("Route 53 has accepted change " + followed.changeId() + ", but its state is unknown: "
-                    + e.getMessage());
+            remark = "Route 53 has accepted change " + id + ", but its state is unknown: " + e.getMessage();
         }
+        byTag.replace(tag, followed, new Followed(id, now, asked, remark));
+        return Optional.of(remark);
     }
 
-    private static String pending(Followed followed, Duration since, Tries tries) {
-        return "Route 53 has accepted change " + followed.changeId() + " " + since.toSeconds()
-                + " s ago, but some of its name servers may still return the old address (PENDING). "
-                + (followed.asked() >= tries.count() ? UNUSUAL : USUAL);
+    private static String pending(String changeId, String advice) {
+        return "Route 53 has accepted change " + changeId
+                + ", but some of its name servers may still return the old address (PENDING). " + advice;
     }
 }

@@ -62,11 +62,12 @@ final class Route53TimesTest {
         ContractContext ctx = resource("db", "10.0.0.1");
         kit.restore(ctx);
         assertThat(ctx.warnings()).singleElement().asString().contains("PENDING");
-        assertThat(warning(ctx)).contains("0 s ago").contains("being tracked");
+        String first = warning(ctx);
+        assertThat(first).contains("PENDING").contains("being tracked");
         assertThat(calls("GetChange")).isEmpty();
 
         pass(Duration.ofSeconds(20));
-        assertThat(warning(ctx)).contains("20 s ago").contains("PENDING");
+        assertThat(warning(ctx)).isEqualTo(first);
         assertThat(warning(ctx)).contains("PENDING");
         assertThat(calls("GetChange")).hasSize(1);
 
@@ -96,6 +97,7 @@ final class Route53TimesTest {
         pass(Duration.ofSeconds(20));
         aws.disturb("GetChange", Trouble.DENIED, 1);
         assertThat(warning(ctx)).contains("is unknown").contains("lacks route53:GetChange");
+        assertThat(warning(ctx)).as("until it is asked for again").contains("is unknown");
         pass(DNS_DELAY);
         assertThat(kit.quickCheck(ctx)).isEqualTo(Health.healthy());
     }

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -62,6 +63,8 @@ final class Convergence<S, T extends Change> {
     private boolean takesOver;
     /** The time that the action has left when the grace period ends; null while that has not begun. */
     private @Nullable Duration endOfGrace;
+
+    private @Nullable S lastSeen;
 
     private volatile @Nullable KitException gateClosed;
 
@@ -167,7 +170,8 @@ final class Convergence<S, T extends Change> {
         if (!plan.changes().isEmpty() && plan.changes().getFirst() instanceof Wait wait) {
             ctx.warn(String.valueOf(wait.overdue().getMessage()));
         } else {
-            attempts.warnings(plan.changes()).forEach(ctx::warn);
+            warnOfPending(plan.changes());
+            attempts.unshownWarning(plan.changes()).ifPresent(ctx::warn);
         }
         if (plan.service() == ServiceState.IN_SERVICE) {
             plan.obstacles().forEach(obstacle -> ctx.warn(String.valueOf(obstacle.getMessage())));
@@ -176,6 +180,18 @@ final class Convergence<S, T extends Change> {
         } else if (plan.changes().isEmpty()) {
             throw new KitException(
                     Kind.BROKEN, ctx.tag() + " was not restored", NOTHING_LEFT, "report this as a bug in the kit");
+        }
+    }
+
+    private void warnOfPending(List<T> open) {
+        List<T> unwritten = open.stream()
+                .filter(change -> !attempts.isWritten(targetOf(change)))
+                .toList();
+        if (unwritten.isEmpty()) {
+            kit.pendingWarnings.forget(ctx);
+        } else {
+            String effect = kit.effectOfPending(Objects.requireNonNull(lastSeen), unwritten);
+            ctx.warn(kit.pendingWarnings.record(ctx, attempts.pendingWarning(unwritten, effect)));
         }
     }
 
@@ -225,6 +241,7 @@ final class Convergence<S, T extends Change> {
         boolean written = allWritten;
         allWritten = false;
         S seen = kit.read(ctx, limit, written ? kit::observeWritten : observer);
+        lastSeen = seen;
         Reconciliation<T> plan = planner.plan(ctx.parameters(), seen);
         if (takesOver && !written && plan.obstacles().isEmpty()) {
             plan = plan.after(plan.rewrites().stream()

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -150,8 +151,17 @@ final class ConvergencePass<T extends Change> {
     private KitException cutOff(String target) {
         return begun.contains(target)
                 ? new KitException(
-                        Kind.INDETERMINATE, "it is unknown whether " + target + " was written", Parallel.TIME_IS_UP, "")
-                : new KitException(Kind.TRANSIENT, target + " was not written", Parallel.TIME_IS_UP, "");
+                        Kind.INDETERMINATE,
+                        "it is unknown whether " + target + " was written",
+                        Parallel.TIME_IS_UP,
+                        "",
+                        new CancellationException())
+                : new KitException(
+                        Kind.TRANSIENT,
+                        target + " was not written",
+                        Parallel.TIME_IS_UP,
+                        "",
+                        new CancellationException());
     }
 
     private @Nullable Void piece(String target) throws KitException, InterruptedException {
@@ -195,10 +205,7 @@ final class ConvergencePass<T extends Change> {
      * failure of a chain is kept as a suppressed exception.
      */
     private static KitException held(String target, KitException before) {
-        KitException reason =
-                before.getSuppressed().length > 0 && before.getSuppressed()[0] instanceof KitException first
-                        ? first
-                        : before;
+        KitException reason = firstOfChain(before);
         Kind kind = reason.kind() == Kind.INDETERMINATE ? Kind.TRANSIENT : reason.kind();
         var held = new KitException(
                 kind,
@@ -208,5 +215,12 @@ final class ConvergencePass<T extends Change> {
                 reason.getCause());
         held.addSuppressed(reason);
         return held;
+    }
+
+    /** The failure that has held a change back; its own if none has. */
+    static KitException firstOfChain(KitException failure) {
+        return failure.getSuppressed().length > 0 && failure.getSuppressed()[0] instanceof KitException first
+                ? first
+                : failure;
     }
 }

@@ -23,6 +23,7 @@ import io.genericark.aws.calls.WarmUpClients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -53,6 +54,7 @@ import java.util.stream.Stream;
 public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit, Plannable, Warmable, MovePreparation {
 
     final Scheduler scheduler;
+    final PendingWarnings pendingWarnings = new PendingWarnings();
 
     private final Pause pause;
     private final RecentRestores recent;
@@ -150,6 +152,11 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
      * longest call, so that a write is sent as soon as it has passed the gate.
      */
     protected void awaitTurn(KitContext ctx, T change) throws KitException {}
+
+    /** What it means for clients that these changes are pending, for the warning; empty if the kit does not know. Pure. */
+    protected String effectOfPending(S seen, List<T> pending) {
+        return "";
+    }
 
     /** How many writes of one action may run at the same time. */
     protected int width() {
@@ -324,7 +331,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
             recent.confirm(ctx);
         }
         return switch (plan.service()) {
-            case IN_SERVICE -> inService(plan);
+            case IN_SERVICE -> inService(plan, pendingWarnings.repeat(ctx, plan.changes()));
             case OUT_OF_SERVICE ->
                 plan.obstacles().isEmpty() && recent.mayLag(ctx)
                         ? Health.drifted("AWS may still show an old state:  " + whyNot(plan))
@@ -337,13 +344,20 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         };
     }
 
-    private static Health inService(Reconciliation<? extends Change> plan) {
+    /** @param pending what the last repair has said about the same changes */
+    private static Health inService(Reconciliation<? extends Change> plan, Optional<String> pending) {
         String warnings = Stream.of(why(plan, Necessity.WISHED), texts(plan.obstacles()), plan.remarks().stream())
                 .flatMap(reasons -> reasons)
                 .collect(Collectors.joining("; "));
         String missing = Stream.of(why(plan, Necessity.NEEDED), why(plan, Necessity.DEFERRABLE), plan.unread().stream())
                 .flatMap(reasons -> reasons)
                 .collect(Collectors.joining("; "));
+        if (!missing.isEmpty() && pending.isPresent()) {
+            // in the order of a repair's warnings, so that both have the same text
+            return Health.drifted(Stream.of(plan.notes().stream(), pending.stream(), texts(plan.obstacles()))
+                    .flatMap(parts -> parts)
+                    .collect(Collectors.joining("; ")));
+        }
         if (!missing.isEmpty()) {
             return Health.drifted(warnings.isEmpty() ? missing : missing + "; " + warnings);
         }

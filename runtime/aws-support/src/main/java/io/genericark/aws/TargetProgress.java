@@ -3,6 +3,7 @@ package io.genericark.aws;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.Change.Necessity;
+import io.genericark.aws.PendingWarnings.Cause;
 import io.genericark.aws.calls.AwsErrors;
 import io.genericark.aws.calls.Parallel;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -25,10 +27,16 @@ final class TargetProgress {
     private static final List<Kind> GRAVEST_FIRST =
             List.of(Kind.INDETERMINATE, Kind.BROKEN, Kind.DENIED, Kind.TRANSIENT);
 
+    /** The failures that a warning names. A plan lists all pending changes. */
+    private static final int MOST_NAMED = 3;
+
     private final int most;
     private final Set<String> wanted = new LinkedHashSet<>();
     private final Set<String> written = new HashSet<>();
     private final Map<String, KitException> failed = new HashMap<>();
+    /** The last failure of each target that says more than that the time ran out. */
+    private final Map<String, KitException> causes = new HashMap<>();
+
     private final Map<String, Integer> made = new HashMap<>();
 
     /** @param most the most writes to one target, without those that are throttled */
@@ -48,6 +56,7 @@ final class TargetProgress {
         }
         if (failure.isPresent()) {
             failed.put(target, failure.get());
+            causes.merge(target, failure.get(), (before, now) -> Parallel.isCutOff(now) ? before : now);
         } else {
             written.add(target);
             failed.remove(target);
@@ -107,37 +116,55 @@ final class TargetProgress {
                 worst);
     }
 
-    /** The warnings about the changes that a plan still has when its action succeeds. */
-    List<String> warnings(List<? extends Change> open) {
-        List<String> warnings = new ArrayList<>();
-        var unwritten = open.stream()
-                .filter(change -> !isWritten(change.step().target()))
+    /** The warning about the changes that a plan still has, although they were written. */
+    Optional<String> unshownWarning(List<? extends Change> open) {
+        List<String> accepted = open.stream()
+                .map(change -> change.step().target())
+                .filter(this::isWritten)
                 .toList();
-        if (!unwritten.isEmpty()) {
-            warnings.add(pending(unwritten));
-        }
-        if (unwritten.size() < open.size()) {
-            warnings.add("AWS has accepted the change of "
-                    + open.stream()
-                            .map(change -> change.step().target())
-                            .filter(this::isWritten)
-                            .collect(Collectors.joining(", "))
-                    + ", but does not show it yet. Next: nothing; if this stays, find out what else writes it");
-        }
-        return warnings;
+        return accepted.isEmpty()
+                ? Optional.empty()
+                : Optional.of("AWS has accepted the change of " + String.join(", ", accepted)
+                        + ", but does not show it yet. Next: nothing; if this stays, find out what else writes it");
     }
 
-    private String pending(List<? extends Change> open) {
-        List<KitException> reasons = reasons(open, change -> true);
-        String next = reasons.stream()
-                .filter(reason -> reason.kind() == Kind.DENIED || reason.kind() == Kind.BROKEN)
+    /**
+     * The warning about changes that were not written, although their action succeeds.
+     *
+     * @param effect what that means for clients; may be empty
+     */
+    PendingWarnings.Warning pendingWarning(List<? extends Change> unwritten, String effect) {
+        List<KitException> all = unwritten.stream()
+                .map(change -> causes.getOrDefault(change.step().target(), unshown(change)))
+                .map(ConvergencePass::firstOfChain)
+                .distinct()
+                .toList();
+        Cause cause = all.stream()
+                .map(TargetProgress::cause)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        List<KitException> named =
+                all.stream().filter(it -> cause(it) == cause).limit(MOST_NAMED).toList();
+        String next = named.stream()
                 .map(KitException::next)
-                .filter(step -> !step.isEmpty())
+                .filter(step -> cause == Cause.REFUSED && !step.isEmpty())
                 .findFirst()
                 .orElse("nothing");
-        return "in service on this node; %d of %d changes pending: ".formatted(targets(open), wanted.size())
-                + describe(reasons)
+        String text = "in service on this node; %d of %d changes pending: ".formatted(targets(unwritten), wanted.size())
+                + describe(named)
+                + (effect.isEmpty() ? "" : "; " + effect)
                 + ". Next: " + next + "; they are retried automatically";
+        return new PendingWarnings.Warning(PendingWarnings.targets(unwritten), Set.copyOf(wanted), cause, next, text);
+    }
+
+    private static Cause cause(KitException failure) {
+        if (failure.kind() == Kind.DENIED || failure.kind() == Kind.BROKEN) {
+            return Cause.REFUSED;
+        }
+        if (AwsErrors.isThrottled(failure)) {
+            return Cause.THROTTLED;
+        }
+        return Parallel.isCutOff(failure) ? Cause.OUT_OF_TIME : Cause.FAILED;
     }
 
     private List<KitException> reasons(List<? extends Change> open, Predicate<Change> which) {
@@ -159,7 +186,12 @@ final class TargetProgress {
                         target + " was written, but the change is not visible",
                         change.step().why(),
                         "find out what else writes it")
-                : new KitException(Kind.TRANSIENT, target + " was not written", Parallel.TIME_IS_UP, "");
+                : new KitException(
+                        Kind.TRANSIENT,
+                        target + " was not written",
+                        Parallel.TIME_IS_UP,
+                        "",
+                        new CancellationException());
     }
 
     private static String describe(List<KitException> reasons) {
@@ -169,9 +201,6 @@ final class TargetProgress {
     }
 
     private static int targets(List<? extends Change> changes) {
-        return (int) changes.stream()
-                .map(change -> change.step().target())
-                .distinct()
-                .count();
+        return PendingWarnings.targets(changes).size();
     }
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -190,6 +191,43 @@ class OwedChangesTest {
         often("b", ToyKit.throttled());
         kit.where("a", "theirs").where("b", "far").restore(ctx);
         assertThat(ctx.timeLeft()).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void checksAndRepairsRepeatTheWarningUntilItsCauseChanges() throws KitException {
+        kit.remarks.add("c is odd");
+        kit.where("a", "theirs").where("b", "far").incident("b", ToyKit.refused(DENIED));
+        kit.restore(ctx);
+        String refused = String.join("; ", ctx.warnings());
+        assertThat(kit.quickCheck(ctx)).isEqualTo(Health.drifted(refused));
+        kit.incident("b", ToyKit.refused(DENIED));
+        assertThat(warningOfRepair()).isEqualTo(refused);
+
+        ctx.callsAtMost(ONE_CALL);
+        often("b", ToyKit.throttled());
+        String throttled = warningOfRepair();
+        assertThat(throttled).contains("is throttled");
+        assertThat(kit.quickCheck(ctx)).isEqualTo(Health.drifted(throttled));
+
+        kit.where("d", "far");
+        assertThat(kit.quickCheck(ctx)).isEqualTo(Health.drifted("b is far; d is far; c is odd"));
+    }
+
+    @Test
+    void checksStopPromisingRetriesIfNoRepairFollows() throws KitException {
+        kit.where("b", "far").incident("b", ToyKit.refused(DENIED)).restore(ctx);
+
+        List<Health> checks =
+                Stream.generate(() -> kit.quickCheck(ctx)).limit(5).toList();
+
+        assertThat(checks.getFirst()).asString().contains("retried automatically");
+        assertThat(checks.getLast()).isEqualTo(Health.drifted("b is far"));
+    }
+
+    private String warningOfRepair() throws KitException {
+        ctx.warnings().clear();
+        kit.recover(ctx);
+        return String.join("; ", ctx.warnings());
     }
 
     private Duration waited() {

@@ -1,5 +1,6 @@
 package io.genericark.crossregion;
 
+import io.genericark.aws.vip.plan.VipChange;
 import io.genericark.aws.vip.topology.Attachment;
 import io.genericark.aws.vip.topology.AttachmentId;
 import io.genericark.aws.vip.topology.Topology;
@@ -8,24 +9,47 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Tells which clients may be affected by a place that was not read. Pure. */
-final class UnreadClients {
+/** Tells which clients may be affected by a place that was not read or written. Pure. */
+final class AffectedClients {
 
     private static final int MOST_NAMED = 5;
 
-    private UnreadClients() {}
+    private AffectedClients() {}
 
     /** A copy of the place whose reason also names the networks that the gateways which were read route to it. */
     static UnreadPlace named(UnreadPlace place, Topology topology) {
         List<String> networks = topology.read().stream().anyMatch(place::is) ? List.of() : networks(place, topology);
-        String more = networks.size() > MOST_NAMED ? " and " + (networks.size() - MOST_NAMED) + " more" : "";
-        String named = networks.isEmpty()
-                ? ""
-                : networks.stream().limit(MOST_NAMED).collect(Collectors.joining(", ", " (", more + ")"));
         return new UnreadPlace(
                 place.region(),
                 place.account(),
-                place.reason() + "; clients there" + named + " may not reach this node");
+                place.reason() + "; clients there" + listed(networks) + " may not reach this node");
+    }
+
+    /** Names the regions in which these changes are pending, with the blocks of their VPCs. */
+    static String ofPending(List<VipChange> pending, Topology topology) {
+        return pending.stream()
+                .map(change -> change.place().region())
+                .distinct()
+                .sorted()
+                .map(region -> region + listed(blocks(region, topology)))
+                .collect(Collectors.joining(" and ", "clients in ", " may not reach this node"));
+    }
+
+    private static List<String> blocks(String region, Topology topology) {
+        return topology.vpcs().stream()
+                .filter(vpc -> vpc.place().region().equals(region))
+                .flatMap(vpc -> vpc.blocks().stream())
+                .map(Object::toString)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static String listed(List<String> networks) {
+        String more = networks.size() > MOST_NAMED ? " and " + (networks.size() - MOST_NAMED) + " more" : "";
+        return networks.isEmpty()
+                ? ""
+                : networks.stream().limit(MOST_NAMED).collect(Collectors.joining(", ", " (", more + ")"));
     }
 
     /**
