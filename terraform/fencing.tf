@@ -22,7 +22,7 @@ resource "aws_iam_role_policy" "fencing" {
       {
         Sid      = "ExamineKey"
         Effect   = "Allow"
-        Action   = "kms:DescribeKey"
+        Action   = ["kms:DescribeKey", "kms:GetKeyPolicy"]
         Resource = coalesce(var.kms_key_arn, "arn:${local.partition}:kms:${local.region}:${data.aws_caller_identity.this.account_id}:key/*")
       },
       {

@@ -13,9 +13,9 @@ public record KmsKey(String arn, Access access) {
         AWS_MANAGED,
         /** The caller's own policies allow {@code kms:CreateGrant}. */
         BY_IAM,
-        /** The key's policy names the caller, which IAM's simulator does not see. */
+        /** The key's policy allows it, which IAM's simulator does not see. */
         BY_KEY_POLICY,
-        /** The caller may only describe it. */
+        /** The caller may only read it and its policy. */
         NONE,
         /** The caller's policies allow it, but the key is disabled. */
         DISABLED
@@ -29,8 +29,7 @@ public record KmsKey(String arn, Access access) {
     public boolean iamAllows(String action) {
         return switch (access) {
             case BY_IAM, DISABLED -> true;
-            case AWS_MANAGED, NONE -> action.equals("DescribeKey");
-            case BY_KEY_POLICY -> false;
+            case AWS_MANAGED, NONE, BY_KEY_POLICY -> action.equals("DescribeKey") || action.equals("GetKeyPolicy");
         };
     }
 }

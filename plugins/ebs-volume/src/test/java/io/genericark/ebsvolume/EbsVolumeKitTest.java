@@ -372,6 +372,16 @@ final class EbsVolumeKitTest {
     }
 
     @Test
+    void aMissingGrantIsUnknownIfTheKeysPolicyCannotBeRead() throws KitException {
+        volume.attach(zone.b, SDF).encrypt(KmsKey.Access.NONE);
+        fault(Fault.on(Fault.ANY, "GetKeyPolicy").denied());
+
+        assertThat(problems()).containsExactly("UNKNOWN kms:CreateGrant on " + volume.keyArn());
+        assertThat(kit.preflight(zone.action())).anyMatch(it -> it.why().contains("lacks kms:GetKeyPolicy"));
+        prepare(Side.TARGET);
+    }
+
+    @Test
     void aRefusedKeyIsNamedWithThePermission() throws KitException {
         volume.encrypt(KmsKey.Access.NONE);
 

@@ -54,16 +54,34 @@ public record KeyAccess(PolicySimulation iam) {
         }
         String resource = arn.split(":", 3)[2];
         PolicySimulation.Result grant = iam.simulate(GRANT, resource, byEc2());
-        // the key was just described: if the role's policies do not allow that, the key's policy names the role
-        if (grant.decision() == Decision.NOT_ALLOWED
-                && iam.simulate(KmsApi.DESCRIBE, resource, List.of()).decision() != Decision.ALLOWED) {
-            return new Finding(
-                    Severity.UNKNOWN,
-                    GRANT,
-                    "the role's own policies do not allow it; the key's policy may, but is not simulated",
-                    "also allow " + GRANT + " on this key in the role's policy");
+        return grant.decision() == Decision.NOT_ALLOWED ? byKeyPolicy(arn, grant.finding()) : grant.finding();
+    }
+
+    /** @param missing the finding if the key's policy does not give the right either */
+    private Finding byKeyPolicy(String arn, Finding missing) throws KitException {
+        String principal = iam.principal();
+        if (!account(principal).equals(account(arn))) {
+            return missing; // across accounts, both policies must allow it
         }
-        return grant.finding();
+        try {
+            return iam.clients().kms(iam.place()).policy(arn).mayAllow(principal)
+                    ? undecided("is not simulated")
+                    : missing;
+        } catch (KitException e) {
+            return undecided("was not read: " + e.why());
+        }
+    }
+
+    private static Finding undecided(String why) {
+        return new Finding(
+                Severity.UNKNOWN,
+                GRANT,
+                "the role's own policies do not allow it; the key's policy may, but " + why,
+                "also allow " + GRANT + " on this key in the role's policy");
+    }
+
+    private static String account(String arn) {
+        return arn.split(":", 6)[4];
     }
 
     private List<ContextEntry> byEc2() {

@@ -26,10 +26,8 @@ import software.amazon.awssdk.protocols.jsoncore.JsonNode;
 import software.amazon.awssdk.protocols.jsoncore.JsonWriter;
 import software.amazon.awssdk.regions.Region;
 
-/** The one call to KMS, without the SDK's client for it. It is sent once, and blocks until it is answered or its virtual thread is interrupted. */
+/** The calls to KMS, without the SDK's client for it. Each is sent once, and blocks until it is answered or its virtual thread is interrupted. */
 record KmsApi(SdkHttpClient http, AwsCredentialsProvider credentials, AwsClients.Place place) {
-
-    static final String DESCRIBE = "kms:DescribeKey";
 
     /** @param state as KMS writes it, such as {@code PendingDeletion} */
     record Key(boolean isManagedByAws, String state) {
@@ -39,11 +37,31 @@ record KmsApi(SdkHttpClient http, AwsCredentialsProvider credentials, AwsClients
         }
     }
 
+    /** Takes the result from an answer. */
+    private interface Parser<R> {
+        R parse(JsonNode answer) throws IOException;
+    }
+
     Key describe(String arn) throws KitException {
-        return AwsCall.read(DESCRIBE, place.region(), "KMS key " + arn + " was not read")
+        return call("DescribeKey", arn, "KMS key " + arn, KmsApi::key);
+    }
+
+    /** Works only for a key of the caller's account. */
+    KeyPolicy policy(String arn) throws KitException {
+        return call(
+                "GetKeyPolicy",
+                arn,
+                "the policy of KMS key " + arn,
+                answer -> KeyPolicy.parse(
+                        text(answer, "Policy").orElseThrow(() -> new IOException("the answer has no policy"))));
+    }
+
+    private <R> R call(String operation, String arn, String what, Parser<R> parser) throws KitException {
+        return AwsCall.read("kms:" + operation, place.region(), what + " was not read")
                 .run(() -> {
                     try {
-                        return key(http.prepareRequest(request(arn)).call());
+                        return parser.parse(answer(
+                                http.prepareRequest(request(operation, arn)).call()));
                     } catch (IOException | UncheckedIOException e) {
                         throw SdkClientException.create("no answer from KMS", e);
                     }
@@ -66,7 +84,7 @@ record KmsApi(SdkHttpClient http, AwsCredentialsProvider credentials, AwsClients
                 .clientEndpoint();
     }
 
-    private HttpExecuteRequest request(String arn) {
+    private HttpExecuteRequest request(String operation, String arn) {
         byte[] body = JsonWriter.create()
                 .writeStartObject()
                 .writeFieldName("KeyId")
@@ -77,7 +95,7 @@ record KmsApi(SdkHttpClient http, AwsCredentialsProvider credentials, AwsClients
                 .method(SdkHttpMethod.POST)
                 .uri(endpoint())
                 .putHeader("Content-Type", "application/x-amz-json-1.1")
-                .putHeader("X-Amz-Target", "TrentService.DescribeKey")
+                .putHeader("X-Amz-Target", "TrentService." + operation)
                 .build();
         SignedRequest signed = AwsV4HttpSigner.create()
                 .sign(it -> it.identity(credentials.resolveCredentials())
@@ -91,7 +109,7 @@ record KmsApi(SdkHttpClient http, AwsCredentialsProvider credentials, AwsClients
                 .build();
     }
 
-    private static Key key(HttpExecuteResponse response) throws IOException {
+    private static JsonNode answer(HttpExecuteResponse response) throws IOException {
         JsonNode answer = body(response);
         if (!response.httpResponse().isSuccessful()) {
             throw AwsServiceException.builder()
@@ -104,6 +122,10 @@ record KmsApi(SdkHttpClient http, AwsCredentialsProvider credentials, AwsClients
                             .build())
                     .build();
         }
+        return answer;
+    }
+
+    private static Key key(JsonNode answer) throws IOException {
         JsonNode key = answer.field("KeyMetadata").orElse(answer);
         return new Key(
                 text(key, "KeyManager").equals(Optional.of("AWS")),

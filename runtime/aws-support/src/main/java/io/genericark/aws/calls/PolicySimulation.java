@@ -150,6 +150,11 @@ public record PolicySimulation(AwsClients clients, Place place, CallBounds bound
         return new Result(Decision.UNKNOWN, new Finding(Severity.UNKNOWN, action, why, next));
     }
 
+    /** The ARN of this node's role or user, without its path. */
+    String principal() throws KitException {
+        return principal(caller());
+    }
+
     private String caller() throws KitException {
         return AwsCall.read("sts:GetCallerIdentity", place.region(), "this node's role was not read")
                 .run(
