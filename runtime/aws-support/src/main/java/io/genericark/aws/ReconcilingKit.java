@@ -258,6 +258,9 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         try {
             seen = read(ctx, ctx.timeLeft(), this::survey);
         } catch (KitException e) {
+            if (Thread.currentThread().isInterrupted() && !isOutOfTime(ctx)) {
+                throw e; // it has given way to a repair, and the node asks again only after a failure
+            }
             List<Finding> unseen = new ArrayList<>(List.of(PreflightFindings.unseen(explained(ctx, e))));
             unseen.addAll(surroundings());
             return List.copyOf(unseen);
@@ -315,7 +318,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
 
     /** Adds cause and advice to the failure of a check that the runtime has interrupted at its timeout. */
     private static KitException explained(KitContext ctx, KitException e) {
-        return Parallel.isCutOff(e) && ctx.timeLeft().toSeconds() < 1
+        return Parallel.isCutOff(e) && isOutOfTime(ctx)
                 ? new KitException(
                         e.kind(),
                         e.what(),
@@ -323,6 +326,10 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
                         "allow more time: ark resource set " + ctx.tag() + " --policy check-timeout=DURATION",
                         e)
                 : e;
+    }
+
+    private static boolean isOutOfTime(KitContext ctx) {
+        return ctx.timeLeft().toSeconds() < 1;
     }
 
     /** The health of a resource in this state. */

@@ -204,13 +204,24 @@ public abstract class FaultsContract {
     @Test
     @DisplayName("a cancelled preflight ends although AWS does not answer what is tried")
     final void cancelledPreflight() throws KitException, InterruptedException {
+        assertCancelledWhileWaitingFor(trial());
+    }
+
+    @Test
+    @DisplayName(
+            "a preflight that is cancelled while it reads fails instead of reporting that, so that the node asks again")
+    final void cancelledRead() throws KitException, InterruptedException {
+        assertCancelledWhileWaitingFor(readAction());
+    }
+
+    private void assertCancelledWhileWaitingFor(String call) throws KitException, InterruptedException {
         Run run = on();
         run.ctx.within(LONG.multipliedBy(5));
-        aws.sim().faults().add(Fault.on(Fault.ANY, trial()).hang());
+        aws.sim().faults().add(Fault.on(Fault.ANY, call).hang());
         FutureTask<List<Preflight.Finding>> preflight =
                 new FutureTask<>(() -> ((Preflight) run.kit).preflight(run.ctx));
         Thread action = Thread.ofPlatform().start(preflight);
-        await().atMost(LONG).until(() -> aws.calls().contains(trial()));
+        await().atMost(LONG).until(() -> aws.calls().contains(call));
         action.interrupt();
         assertThat(action.join(LONG)).isTrue();
         assertThat(preflight.state()).isEqualTo(Future.State.FAILED);
