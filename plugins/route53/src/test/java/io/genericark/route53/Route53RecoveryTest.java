@@ -6,6 +6,7 @@ import io.genericark.api.RecoveryKit;
 import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.calls.RequestBudget;
 import io.genericark.aws.standin.AwsKitContract;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -69,13 +70,20 @@ final class Route53RecoveryTest extends AwsKitContract {
 
     @Override
     protected void breakResource() {
-        zone.with(RRType.A, 10, "10.0.0.2");
+        idleZone().with(RRType.A, 10, "10.0.0.2");
+    }
+
+    /** Lets the time pass in which the zone refuses a further change. */
+    private SampleZone idleZone() {
+        hard.pass(Duration.ofSeconds(1));
+        return zone;
     }
 
     /** A weighted record excludes the simple one that a restore writes. */
     @Override
     protected void hinderTheNextRestore() {
-        zone.without(RRType.A)
+        idleZone().without(RRType.A);
+        idleZone()
                 .with(set -> set.type(RRType.A)
                         .ttl(10L)
                         .setIdentifier("blue")
