@@ -87,8 +87,10 @@ class FrozenNodeIT {
         cluster.witnesses().excuse(frozen);
     }
 
+    /** Reads the wall clock first: a pause between the two readings must not date an event before it happened. */
     private static long bootNanos(Instant instant) {
-        return Boottime.nanos() - Duration.between(instant, Instant.now()).toNanos();
+        var ago = Duration.between(instant, Instant.now());
+        return Boottime.nanos() - ago.toNanos();
     }
 
     /** The guard first. */
