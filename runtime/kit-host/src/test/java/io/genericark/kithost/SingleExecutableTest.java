@@ -64,7 +64,7 @@ class SingleExecutableTest {
     @BeforeAll
     void start(@TempDir Path temporary) throws IOException {
         directory = temporary;
-        for (String name : List.of("garbled", "deleted", "mistyped", "truncated")) {
+        for (String name : List.of("garbled", "deleted", "mistyped", "truncated", "kept", "inherited")) {
             install(name, INIT);
         }
         install("daemon", DAEMON);
@@ -106,6 +106,19 @@ class SingleExecutableTest {
     }
 
     @Test
+    void aServiceThatAnEarlierVersionStartedWithoutAReleaseStepGetsOneAtItsNextCheck() throws Exception {
+        succeeds("kept", RESTORE);
+        host.release().remove("kept");
+        Files.createFile(directory.resolve("inherited")); // of this kit, no copy was kept either
+
+        for (String kit : List.of("kept", "inherited")) {
+            assertThat(run(kit, QUICK_CHECK).outcome()).isEqualTo(Outcome.HEALTHY);
+            assertThat(host.release().hasSteps(kit)).as(kit).isTrue();
+            assertReleases(kit);
+        }
+    }
+
+    @Test
     void aScriptThatWasTruncatedIsNoPlaceholder() throws Exception {
         succeeds("truncated", RESTORE);
         install("truncated", "");
@@ -121,7 +134,10 @@ class SingleExecutableTest {
         Finished check = run(kit, QUICK_CHECK);
         assertThat(check.outcome()).as(check.reason()).isEqualTo(Outcome.HEALTHY);
         assertThat(check.warning()).contains("the previous version stays in use", why);
+        assertReleases(kit);
+    }
 
+    private void assertReleases(String kit) throws Exception {
         assertThat(new ProcessBuilder(host.releaseSteps(kit).getFirst()).start().waitFor())
                 .isZero();
 

@@ -172,6 +172,16 @@ final class ActionContext implements HostContext {
         return List.copyOf(warnings);
     }
 
+    /** False also if the file of the steps cannot be read. */
+    boolean hasSavedReleaseSteps() {
+        try {
+            return new ReleaseFiles(settings.releaseDir()).hasSteps(request.tag());
+        } catch (IOException e) {
+            log.warn("cannot read the release steps: {}", e.toString());
+            return false;
+        }
+    }
+
     /** In a quickCheck, saves the release timeout for the guard again: an administrator may have changed it since the restore. */
     void declareRelease() {
         if (request.action() != KitAction.QUICK_CHECK || request.releaseMillis() == 0) {

@@ -130,7 +130,9 @@ final class KitsInService {
         Optional<InstalledKit> installed = catalogue
                 .installed(request.kit())
                 .filter(version -> version.kit().isPresent());
-        KitCall.Answer answer = call.with(installed.flatMap(InstalledKit::kit).orElse(found));
+        RecoveryKit kit = installed.flatMap(InstalledKit::kit).orElse(found);
+        addMissingReleaseStep(kit, ctx);
+        KitCall.Answer answer = call.with(kit);
         if ((isRegularCheck(request) && isGood(answer)) || follows(request, answer)) {
             installed.ifPresent(version -> keep(request, ctx, version));
         }
@@ -161,6 +163,7 @@ final class KitsInService {
         }
         if (kept.is(installed) && installed.kit().isPresent()) {
             holdBack(request, null);
+            addMissingReleaseStep(installed.kit().get(), ctx);
             return call.with(installed.kit().get());
         }
         Optional<String> objection = installed.objection(kept);
@@ -233,6 +236,16 @@ final class KitsInService {
         return stops(request) && mayRetry ? call.with(kept.kit()) : answer;
     }
 
+    /** An earlier version of ark may have restored the resource without the release step that its kit has now. */
+    private static void addMissingReleaseStep(RecoveryKit kit, ActionContext ctx) {
+        if (isRegularCheck(ctx.request())
+                && kit instanceof ExecutableKit executables
+                && executables.hasReleaseStep()
+                && !ctx.hasSavedReleaseSteps()) {
+            useReleaseStepOf(kit, ctx);
+        }
+    }
+
     /** Points a release step that runs a file of the kit at this version. A failure here must not keep the check from running. */
     private static void useReleaseStepOf(RecoveryKit kit, ActionContext ctx) {
         if (kit instanceof ExecutableKit executables && ctx.request().mayChange()) {
@@ -240,7 +253,7 @@ final class KitsInService {
                 ctx.readParameters(kit); // the step of an init script contains them
                 executables.registerReleaseStep(ctx);
             } catch (KitException | UncheckedIOException | IllegalArgumentException e) {
-                ctx.warn("the release step of " + ctx.tag() + " may still run another version of its kit: "
+                ctx.warn("the release step of " + ctx.tag() + " is missing, or runs another version of its kit: "
                         + Reasons.of(e.getCause() == null ? e : e.getCause()));
             }
         }

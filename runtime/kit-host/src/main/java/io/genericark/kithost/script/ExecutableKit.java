@@ -262,19 +262,24 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         registerReleaseStep(ctx);
     }
 
-    /** Registers {@code letgo}, or the {@code stop} of an init script. Both run the files of this version of the kit. */
+    /** An init script needs a {@code status} for it: without one, a stop that fails could never be cleared. */
+    public boolean hasReleaseStep() {
+        return hasProgram(location, "letgo")
+                || (hasStatus(verbs)
+                        ? releaseStep != ReleaseStep.NONE && !Platform.isWindows()
+                        : releaseStep == ReleaseStep.REMOVE);
+    }
+
+    /** Registers {@code letgo}, the {@code stop} of an init script, or {@code remove}. Each runs the files of this version of the kit. */
     public void registerReleaseStep(KitContext ctx) {
         Path step = FILES.program(location, "letgo");
         if (FILES.isExecutable(step)) {
             ctx.letGo(LetGoStep.of(step.toString(), "-t", ctx.tag(), "-i", ctx.id()));
-        } else if (releaseStep == ReleaseStep.REMOVE && !hasStatus(verbs) && ctx instanceof HostContext host) {
-            ctx.letGo(RemoveAsReleaseStep.of(argv(KitAction.REMOVE, ctx), host));
-        } else if (releaseStep != ReleaseStep.NONE
-                && hasStatus(verbs)
-                && !Platform.isWindows()
-                && ctx instanceof HostContext host) {
-            ctx.letGo(InitScriptRelease.step(
-                    location, host)); // without a status, a stop that fails could never be cleared
+        } else if (hasReleaseStep() && ctx instanceof HostContext host) {
+            ctx.letGo(
+                    hasStatus(verbs)
+                            ? InitScriptRelease.step(location, host)
+                            : RemoveAsReleaseStep.of(argv(KitAction.REMOVE, ctx), host));
         }
     }
 
