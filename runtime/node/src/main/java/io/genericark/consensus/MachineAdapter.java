@@ -41,6 +41,8 @@ final class MachineAdapter extends BaseStateMachine {
     private final PeerQueries queries;
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final SnapshotTrigger trigger;
+    private final long appliedBefore;
+    private boolean isReplayed;
     private @Nullable Path snapshots;
     private @Nullable AppliedMark mark;
     private @Nullable Closeable metadataWatch;
@@ -54,7 +56,10 @@ final class MachineAdapter extends BaseStateMachine {
         void ended(String what, @Nullable Throwable cause);
     }
 
-    MachineAdapter(ReplicatedMachine machine, Events events, PeerQueries queries, int snapshotEvery) {
+    /** @param appliedBefore the last index that this peer had applied before it was started */
+    MachineAdapter(
+            ReplicatedMachine machine, Events events, PeerQueries queries, int snapshotEvery, long appliedBefore) {
+        this.appliedBefore = appliedBefore;
         trigger = new SnapshotTrigger(this, snapshotEvery);
         this.machine = machine;
         this.events = events;
@@ -103,6 +108,14 @@ final class MachineAdapter extends BaseStateMachine {
             trigger.snapshotTaken(machine.size());
             setLastAppliedTermIndex(latest.getTermIndex());
         }
+        endReplayAt(latest == null ? RaftLog.INVALID_LOG_INDEX : latest.getIndex());
+    }
+
+    private void endReplayAt(long index) {
+        if (!isReplayed && index >= appliedBefore) {
+            isReplayed = true;
+            machine.replayed();
+        }
     }
 
     @Override
@@ -138,6 +151,7 @@ final class MachineAdapter extends BaseStateMachine {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the mark of the last applied entry", e);
         }
+        endReplayAt(index);
     }
 
     @Override

@@ -135,7 +135,7 @@ public final class RatisConsensus implements AutoCloseable {
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RatisTuning.raftId(settings.self()))
                 .setGroup(group)
-                .setStateMachine(new MachineAdapter(machine, termination, queries, settings.snapshotEvery()))
+                .setStateMachine(new MachineAdapter(machine, termination, queries, settings.snapshotEvery(), applied))
                 .setProperties(RatisTuning.properties(settings))
                 .setParameters(parameters(settings, passive, filter, inbound))
                 .setOption(RaftStorage.StartupOption.RECOVER)

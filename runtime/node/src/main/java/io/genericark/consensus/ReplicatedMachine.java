@@ -24,6 +24,9 @@ public interface ReplicatedMachine {
     /** Replaces the whole state by a snapshot, which covers all commands up to and including {@code index}. */
     void install(InputStream snapshot, long index) throws IOException;
 
+    /** Called once after a start, when the machine has everything that this peer had applied before. That needs no leader. */
+    default void replayed() {}
+
     /** The bytes of that part of the state which earlier versions let grow without a limit. Quick; called by any thread. */
     default long size() {
         return 0;

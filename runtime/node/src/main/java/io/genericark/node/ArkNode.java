@@ -91,7 +91,7 @@ public final class ArkNode implements AutoCloseable {
     /** Parts are closed in the reverse order, and each new state reaches them in this order. */
     private void open() throws IOException {
         var incarnations = claimStateDirectory();
-        node.replicatedState().onState(state -> node.events().post(new NodeEvent.StateApplied(state)));
+        node.replicatedState().onStateAfterReplay(state -> node.events().post(new NodeEvent.StateApplied(state)));
         EventLog.open(node);
         var meter = new DelayMeter();
         var history = openHistory();

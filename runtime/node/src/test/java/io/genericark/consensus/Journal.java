@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A machine that records every command in order; the answer to a command is its position. */
 public final class Journal implements ReplicatedMachine {
     private List<String> commands = new ArrayList<>();
+    private final List<Integer> replays = new ArrayList<>();
     private final AtomicInteger installs = new AtomicInteger();
 
     @Override
@@ -32,6 +33,16 @@ public final class Journal implements ReplicatedMachine {
     public synchronized void install(InputStream snapshot, long index) throws IOException {
         installs.incrementAndGet();
         commands = new ArrayList<>(text(snapshot.readAllBytes()).lines().toList());
+    }
+
+    @Override
+    public synchronized void replayed() {
+        replays.add(commands.size());
+    }
+
+    /** The number of commands at each end of a replay. */
+    synchronized List<Integer> replays() {
+        return List.copyOf(replays);
     }
 
     public synchronized List<String> commands() {

@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("ci")
 class RatisConsensusTest {
@@ -248,6 +250,27 @@ class RatisConsensusTest {
                             .hasSize(3)
                             .isEqualTo(applied));
             assertThat(trio.peer(survivor).view().leader()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplayEndsOnceAndWithTheLastCommandThatWasApplied(boolean hasSnapshot) throws Exception {
+        try (Trio trio = Trio.started(root, NO_SNAPSHOT)) {
+            PeerId survivor = trio.follower();
+            trio.submitMany(survivor, "command ", 3);
+            trio.awaitSame();
+            assertThat(trio.journal(survivor).replays()).containsExactly(0);
+            if (hasSnapshot) {
+                trio.peer(survivor).takeSnapshot();
+            }
+            trio.stopAll();
+
+            trio.start(survivor);
+
+            await().atMost(Trio.LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(trio.journal(survivor).replays()).containsExactly(3));
         }
     }
 

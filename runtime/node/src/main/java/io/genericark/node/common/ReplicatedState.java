@@ -31,11 +31,13 @@ public final class ReplicatedState implements ReplicatedMachine {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedState.class);
 
     private final List<Consumer<ClusterState>> stateListeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<ClusterState>> afterReplayListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<List<ClusterEvent>>> eventListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<AppliedCommand>> commandListeners = new CopyOnWriteArrayList<>();
     private final Object newer = new Object();
     private final Machine machine;
     private volatile ClusterState state = ClusterState.EMPTY;
+    private boolean isReplayed;
 
     /** Applies a command to a state. */
     interface Machine {
@@ -74,6 +76,14 @@ public final class ReplicatedState implements ReplicatedMachine {
 
     public void onState(Consumer<ClusterState> listener) {
         stateListeners.add(listener);
+    }
+
+    /**
+     * Passes on the state that this node had before it was started, and each later one, before the listeners of {@link #onState} get it.
+     * The states before that may have an earlier format, and a command that was made from one would lack what that format cannot say.
+     */
+    public void onStateAfterReplay(Consumer<ClusterState> listener) {
+        afterReplayListeners.add(listener);
     }
 
     /** Passes on every command that is applied on this node, also those that are applied again after a restart. */
@@ -152,10 +162,21 @@ public final class ReplicatedState implements ReplicatedMachine {
         publish(Codec.decodeState(snapshot));
     }
 
+    @Override
+    public void replayed() {
+        isReplayed = true;
+        if (state.isFormed()) {
+            notifyListeners(afterReplayListeners, state);
+        }
+    }
+
     private void publish(ClusterState next) {
         state = next;
         synchronized (newer) {
             newer.notifyAll();
+        }
+        if (isReplayed) {
+            notifyListeners(afterReplayListeners, next);
         }
         notifyListeners(stateListeners, next);
     }

@@ -3,6 +3,7 @@ package io.genericark.node.common;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.codec.Codec;
+import io.genericark.codec.FormatLevels;
 import io.genericark.codec.SubmitResult;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -79,6 +80,22 @@ class ReplicatedStateTest {
         replicatedState.apply(INDEX, submitted(new Command.Remove(WEB)));
 
         assertThat(heard).containsExactly(INDEX);
+    }
+
+    @Test
+    void whoListensAfterTheReplayNeverSeesTheFormatThatTheClusterHasLeft() {
+        var levels = new ArrayList<Integer>();
+        replicatedState.onStateAfterReplay(state -> levels.add(state.formatLevel()));
+
+        replicatedState.apply(1, submitted(new Command.Form("test", Timing.DEFAULT, new TreeMap<>())));
+        replicatedState.apply(2, submitted(Command.FinishUpgrade.ofNewCluster(FormatLevels.NEWEST)));
+        assertThat(levels).isEmpty();
+
+        replicatedState.replayed();
+        assertThat(levels).containsExactly(FormatLevels.NEWEST);
+
+        replicatedState.apply(3, submitted(new Command.Remove(WEB)));
+        assertThat(levels).containsExactly(FormatLevels.NEWEST, FormatLevels.NEWEST);
     }
 
     private static byte[] submitted(Command command) {
