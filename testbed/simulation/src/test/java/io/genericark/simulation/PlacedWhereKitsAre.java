@@ -7,6 +7,7 @@ import io.genericark.core.kit.KitVersion;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Monitoring;
 import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unless an operator asks for a certain node, a hierarchy never moves to a node that has reported one of its kits as
+ * Unless an operator asks for a certain node, or a maintenance waits for it, a hierarchy never moves to a node that has reported one of its kits as
  * missing, or another operating system than that of its last owner. It moves to a node whose kit differs from the one that the resource was last in service with only when no other
  * node, suspected by none and with a working kit-host, has the same kit.
  */
@@ -61,7 +62,22 @@ final class PlacedWhereKitsAre implements Invariant {
     private static boolean wasAsked(ClusterState before, ClusterState after, Hierarchy hierarchy, NodeId target) {
         var text = after.placementOf(hierarchy.key()).cause().text();
         return target.equals(before.placementOf(hierarchy.key()).next())
-                || text.startsWith("restore on " + target + " requested");
+                || text.startsWith("restore on " + target + " requested")
+                || hierarchy.members().stream().anyMatch(tag -> beginsToWaitFor(before, after, tag, target));
+    }
+
+    /** True when this command has begun the maintenance of a resource that was last in service on this node. */
+    private static boolean beginsToWaitFor(ClusterState before, ClusterState after, Tag tag, NodeId target) {
+        var last = before.lastOwners().get(tag);
+        return last != null
+                && last.node().equals(target)
+                && !isInMaintenance(before, tag)
+                && isInMaintenance(after, tag);
+    }
+
+    private static boolean isInMaintenance(ClusterState state, Tag tag) {
+        var resource = state.resources().get(tag);
+        return resource != null && resource.monitoring() == Monitoring.MAINTENANCE;
     }
 
     private void judge(
