@@ -79,8 +79,8 @@ public final class ReplicatedState implements ReplicatedMachine {
     }
 
     /**
-     * Passes on the state that this node had before it was started, and each later one, before the listeners of {@link #onState} get it.
-     * The states before that may have an earlier format, and a command that was made from one would lack what that format cannot say.
+     * Passes on the state at the end of the replay of the log. Each later state follows, before the listeners of {@link #onState} get it.
+     * The states during the replay may have an earlier format, and a command that was made from one would lack what that format cannot say.
      */
     public void onStateAfterReplay(Consumer<ClusterState> listener) {
         afterReplayListeners.add(listener);
