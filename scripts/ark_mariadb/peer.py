@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from ark_mariadb import slave_pos
 from ark_mariadb.gtid import includes, latest, replicated_part
 from ark_mariadb.server import HUNG_MILLIS, LOCK_WAIT_TIMEOUT, NO_SUCH_TABLE, Answer, Server, quoted
 
@@ -203,6 +204,7 @@ class Peer(Server):
         start = ','.join(filter(None, [replicated_part(self.status().position), skip]))
         self.ctx.gate()
         self.delete(self.was_primary)
+        slave_pos.create_if_missing(self)
         self.change(f'replicate from {node}', f'''
             set global {COMPLETE} = OFF, global rpl_semi_sync_slave_enabled = {acknowledge}, global rpl_semi_sync_master_enabled = OFF;
             set global gtid_strict_mode = OFF; set global gtid_slave_pos = {quoted(start)}; set global gtid_strict_mode = ON;

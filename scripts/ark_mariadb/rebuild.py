@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from ark_database.common import LONG_SECONDS
-from ark_mariadb import transfer
+from ark_mariadb import slave_pos, transfer
 from ark_mariadb.gtid import gtids, replicated_part
 from ark_mariadb.peer import Peer, Status
 from ark_mariadb.server import Server, quoted
@@ -108,6 +108,7 @@ class Rebuild:
             new.start([*self.server.options(), '--skip-networking', '--max-allowed-packet=1G', f'--tmpdir={self.server.own}'], shared=False)
             position = position or self.load_dump(new)
             earlier = [f'{origin}-{number}' for origin, number in gtids(self.its.history).items() if origin not in gtids(position)]
+            slave_pos.create_if_missing(new)
             new.change('set the position of the copy', f'reset slave all; reset master; set global gtid_slave_pos = {quoted(position)};'
                        f" set global gtid_binlog_state = {quoted(replicated_part(','.join([*earlier, position])))}")
         finally:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from ark_mariadb import slave_pos
 from ark_mariadb.gtid import gtids, includes
 from ark_mariadb.peer import Status
 from ark_mariadb.server import SESSION, quoted
@@ -95,6 +96,7 @@ class RelayLog:
             if not end:
                 return ''
             before = gtids(self.server.status().applied)
+            slave_pos.create_if_missing(self.server)
             self.server.change('apply the relay log', f'''change master to master_use_gtid = no, master_delay = 0, relay_log_file = {quoted(file)},
                 relay_log_pos = {int(offset)}, master_log_file = {quoted(ANY_LOG)}; start slave sql_thread''')
             if self.await_applied(end, urgent):

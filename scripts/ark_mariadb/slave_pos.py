@@ -1,4 +1,8 @@
-"""A dump also replaces mysql.gtid_slave_pos. At its next start, the server believes that it has applied what the dump's server had."""
+"""A dump also replaces mysql.gtid_slave_pos, in which a replica records each transaction that it applies.
+
+A transaction between the dump's DROP and CREATE stops every replica. And at its next start, a server believes that it has
+applied what the dump's server had.
+"""
 
 from __future__ import annotations
 
@@ -8,6 +12,21 @@ from ark_mariadb.server import quoted
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
     from ark_mariadb.replicated import Replicated
+    from ark_mariadb.server import Server
+
+CREATE = """set sql_log_bin = 0; create table if not exists mysql.gtid_slave_pos (domain_id int unsigned not null, sub_id bigint unsigned not null,
+  server_id int unsigned not null, seq_no bigint unsigned not null, primary key (domain_id, sub_id)) engine = InnoDB charset = latin1"""
+
+
+def table_file(server: Server) -> str:
+    return f'{server.data}/mysql/gtid_slave_pos.frm'
+
+
+def create_if_missing(server: Server) -> None:
+    """For a server whose replication is stopped. The dump's own CREATE replaces the table when the replica gets that far."""
+    if not server.ctx.exists(table_file(server)):
+        server.ctx.log.warn('mysql.gtid_slave_pos is missing, as during the restore of a dump; creating it')
+        server.change('create mysql.gtid_slave_pos', CREATE)
 
 
 def by_domain(position: str) -> dict[int, tuple[int, int]]:
@@ -27,7 +46,8 @@ def correct(server: Replicated) -> None:
              if (number > logged[domain][1] if domain in logged else not is_local(f'{domain}-{origin}-{number}'))]
     if not logged or not ahead or mine.applies or mine.fields.get('Slave_IO_Running', 'No') != 'No':
         return
-    table = f'{server.data}/mysql/gtid_slave_pos.frm'
+    create_if_missing(server)
+    table = table_file(server)
     if server.as_user('test', server.source_file, '-nt', table, '-a', server.terms_file, '-nt', table).ok:
         return  # the table has not been replaced since this replica joined its primary
     right, terms = dict(applied), server.noted_terms()

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class MariadbDumpTest extends MariadbReplicas {
     private static final String RELEASE_0_5_0 = "f4c041d55";
     private static final String TERMS = "select * from mysql.ark_terms";
+    private static final String APPLYING = "select id from information_schema.processlist where command = 'Slave_SQL'";
     private static final String PASSWORD =
             "select json_value(priv, '$.authentication_string') from mysql.global_priv where user = 'ark_replicator'";
 
@@ -103,6 +104,43 @@ class MariadbDumpTest extends MariadbReplicas {
             set.lead();
             return server(B).ask(TERMS).equals(terms);
         });
+    }
+
+    @Test
+    void aCommitWhileADumpReplacesTheTableOfPositionsEndsNeitherReplicationNorFailover() throws Exception {
+        begin(1, A, B, C);
+
+        server(A).ask("""
+                create table shop.positions like mysql.gtid_slave_pos; drop table mysql.gtid_slave_pos;
+                insert into shop.numbers values (-1); create table mysql.gtid_slave_pos like shop.positions;
+                insert into shop.numbers values (-2)""");
+        for (String replica : List.of(B, C)) {
+            patiently().until(() -> server(replica).ask(APPLYING).isEmpty());
+        }
+        settle(A, B);
+        patiently().until(() -> set.position(C).equals(set.lead().position()));
+
+        set.kill(A, C);
+        set.promote(C, 1);
+        assertThat(server(C).numbers()).contains("-1", "-2");
+        settle(C, A, B);
+    }
+
+    @Test
+    void aRestoreThatEndsWithoutTheTableOfPositionsPreventsNeitherACopyNorASwitchover() throws Exception {
+        define(A, B, C);
+        create(1, B);
+
+        server(A).ask("drop table mysql.gtid_slave_pos");
+
+        patiently().until(() -> !server(B).ask("show tables from mysql").contains("gtid_slave_pos"));
+        set.follow(C);
+        set.awaitFollowing(B, C);
+        kit.remove(set.on(A));
+        set.promote(B, 1);
+        settle(B, A, C);
+        load.during(server(B)::inserts, () -> {});
+        settle(B, A, C);
     }
 
     @Test
