@@ -90,6 +90,9 @@ class Primary(Replicated):
 
     def record_term(self) -> Term:
         position = self.status().position
+        if not position and not self.has_table():  # no term may start at the empty position, which Term takes for an unknown one
+            self.change(f'create {TERMS}', CREATE_TERMS)
+            position = self.status().position
         terms = self.history(position)
         last = terms[-1]
         if not last.number or last.term != self.cluster.term:
