@@ -127,6 +127,7 @@ class RandomDatabaseFaultsIT {
             var next = System.nanoTime() + ROUND.toNanos();
             database.site.connectNeighbours(primary);
             database.site.writeEveryType(primary, rounds++);
+            primary = awaitCurrentCopies(database); // the restore of a dump may stop the replicas for a few seconds
             round(database, primary, random);
             compareCopies(database);
             TimeUnit.NANOSECONDS.sleep(next - System.nanoTime()); // only the client works meanwhile
