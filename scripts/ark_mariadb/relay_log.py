@@ -91,6 +91,7 @@ class RelayLog:
         """Applies a relay log after a restart or an error, or without its delay. MariaDB keeps it only if it is addressed by file and offset."""
         if urgent and self.server.status().applies:
             self.server.end_sessions('to stop replication')
+        skipped_at = None
         while True:
             file, offset, end = self.unapplied()
             if not end:
@@ -103,5 +104,10 @@ class RelayLog:
                 return ''
             # Domains are applied in parallel, so one may be ahead. Strict mode stops at its next transaction, and the next round begins later.
             mine = self.server.status()
-            if gtids(mine.applied) == before:
+            if gtids(mine.applied) != before:
+                continue
+            if mine.fields['Last_SQL_Errno'] not in slave_pos.KEY_ERRORS or skipped_at == before:
                 return f'cannot apply the transactions that this copy has received: {mine.error}'
+            self.server.change('stop replication', 'stop slave')
+            slave_pos.assign(self.server, mine.applied, times=slave_pos.SKIPPED_KEYS)
+            skipped_at = before

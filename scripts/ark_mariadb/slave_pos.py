@@ -1,7 +1,7 @@
 """A dump also replaces mysql.gtid_slave_pos, in which a replica records each transaction that it applies.
 
-A transaction between the dump's DROP and CREATE stops every replica. And at its next start, a server believes that it has
-applied what the dump's server had.
+A transaction between the dump's DROP and CREATE stops every replica, and so does a row of the dump whose key the replica uses.
+At its next start, a server believes that it has applied what the dump's server had.
 """
 
 from __future__ import annotations
@@ -17,6 +17,12 @@ if TYPE_CHECKING:
 CREATE = """set sql_log_bin = 0; create table if not exists mysql.gtid_slave_pos (domain_id int unsigned not null, sub_id bigint unsigned not null,
   server_id int unsigned not null, seq_no bigint unsigned not null, primary key (domain_id, sub_id)) engine = InnoDB charset = latin1"""
 
+# The errors of a replica whose key the dump has taken, and of a dump whose key the replica has taken.
+KEY_ERRORS = ('1942', '1062')
+
+# A server deletes its old rows in batches of 64, so the keys in a dump come in runs of about that length.
+SKIPPED_KEYS = 128
+
 
 def table_file(server: Server) -> str:
     return f'{server.data}/mysql/gtid_slave_pos.frm'
@@ -27,6 +33,12 @@ def create_if_missing(server: Server) -> None:
     if not server.ctx.exists(table_file(server)):
         server.ctx.log.warn('mysql.gtid_slave_pos is missing, as during the restore of a dump; creating it')
         server.change('create mysql.gtid_slave_pos', CREATE)
+
+
+def assign(server: Server, position: str, times: int = 1) -> None:
+    """Each assignment empties the table, and takes the next keys from a counter that nothing else can raise."""
+    assignments = f'set global gtid_slave_pos = {quoted(position)}; ' * times
+    server.change('correct gtid_slave_pos', f'set global gtid_strict_mode = OFF; {assignments}set global gtid_strict_mode = ON')
 
 
 def by_domain(position: str) -> dict[int, tuple[int, int]]:
@@ -59,5 +71,4 @@ def correct(server: Replicated) -> None:
     if right != applied:
         position = ','.join(f'{domain}-{origin}-{number}' for domain, (origin, number) in right.items())
         server.ctx.log.warn(f"gtid_slave_pos is {mine.fields['applied']}, as after the restore of a dump; setting it to {position}")
-        server.change('correct gtid_slave_pos', f'set global gtid_strict_mode = OFF; set global gtid_slave_pos = {quoted(position)};'
-                                                ' set global gtid_strict_mode = ON')
+        assign(server, position)

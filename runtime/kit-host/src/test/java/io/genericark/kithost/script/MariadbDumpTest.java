@@ -127,6 +127,27 @@ class MariadbDumpTest extends MariadbReplicas {
     }
 
     @Test
+    void aReplicaGoesOnIfADumpBringsTheKeysOfItsOwnPositions() throws Exception {
+        begin(0, A, B);
+
+        // The dump's rows begin with the replica's next key, and then with its last one.
+        for (int gap : List.of(1, 0)) {
+            String last = server(B)
+                    .ask("select max(sub_id) from mysql.gtid_slave_pos")
+                    .getFirst();
+            server(A).ask("""
+                    use mysql; insert into gtid_slave_pos select 0, %s + %d + seq, 1, 1 from seq_0_to_63;
+                    insert into shop.numbers values (%d)""".formatted(last, gap, gap));
+            patiently().until(() -> server(B).ask(APPLYING).isEmpty());
+
+            settle(A, B);
+        }
+
+        assertThat(server(B).numbers()).containsExactly("0", "1");
+        switchOver(A, B);
+    }
+
+    @Test
     void aRestoreThatEndsWithoutTheTableOfPositionsPreventsNeitherACopyNorASwitchover() throws Exception {
         define(A, B, C);
         create(1, B);
