@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 CREATE = """set sql_log_bin = 0; create table if not exists mysql.gtid_slave_pos (domain_id int unsigned not null, sub_id bigint unsigned not null,
   server_id int unsigned not null, seq_no bigint unsigned not null, primary key (domain_id, sub_id)) engine = InnoDB charset = latin1"""
 
-# The errors of a replica whose key the dump has taken, and of a dump whose key the replica has taken.
+# 1942: the replica cannot record its position. 1062: a duplicate key, which may also be in any other table.
 KEY_ERRORS = ('1942', '1062')
 
 # A server deletes its old rows in batches of 64, so the keys in a dump come in runs of about that length.
@@ -36,7 +36,7 @@ def create_if_missing(server: Server) -> None:
 
 
 def assign(server: Server, position: str, times: int = 1) -> None:
-    """Each assignment empties the table, and takes the next keys from a counter that nothing else can raise."""
+    """Each assignment empties the table and uses up a key for each domain. No statement sets the counter of the keys directly."""
     assignments = f'set global gtid_slave_pos = {quoted(position)}; ' * times
     server.change('correct gtid_slave_pos', f'set global gtid_strict_mode = OFF; {assignments}set global gtid_strict_mode = ON')
 
