@@ -18,7 +18,6 @@ record MarkdownPage(Path file, String text) {
     private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]\\S*");
     private static final Pattern URL = Pattern.compile("[a-z]+:.*");
 
     /**
@@ -59,13 +58,6 @@ record MarkdownPage(Path file, String text) {
     /** Each with its language as the first line. Blocks of the language {@code text} are prose, and left out. */
     Stream<String> codeBlocks() {
         return find(BLOCK, text).filter(block -> !block.startsWith("text\n"));
-    }
-
-    /** What a reader reads: the text and the code, without comments, the targets of links and the lines of tables. */
-    long words() {
-        return WORD.matcher(LINK.matcher(COMMENT.matcher(text).replaceAll("")).replaceAll("]"))
-                .results()
-                .count();
     }
 
     /** The depth of each heading, from 1. */
