@@ -67,7 +67,7 @@ public final class FormatLevels {
     public static final int OLDEST = ClusterState.FIRST_FORMAT_LEVEL;
 
     /** What this version reads and writes at most. */
-    public static final int NEWEST = 9;
+    public static final int NEWEST = 10;
 
     /** An older node reads the settings, but could not fence with them. */
     private static final int FENCE_AGENTS = 8;
