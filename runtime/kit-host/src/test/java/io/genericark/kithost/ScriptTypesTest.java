@@ -4,6 +4,9 @@ import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.authoring.KitTypes;
+import io.genericark.authoring.template.ApiRepository;
+import io.genericark.authoring.template.KitTemplate;
 import io.genericark.kitclient.plugins.PythonImports;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.RefusedFile;
@@ -177,6 +180,34 @@ class ScriptTypesTest {
         assertThat(output(Stream.concat(mypy.stream(), Stream.of(wrong.toString()))
                         .toArray(String[]::new)))
                 .contains("wrong.py:3", "exce");
+    }
+
+    @Test
+    void anEditorFindsATypoInANewKitWithoutAnySetting() throws Exception {
+        requireProgram("tsc", "npm && npm install --global typescript");
+        requireProgram("mypy", "mypy");
+        Path javaScript = newKit(KitTemplate.JS, "web");
+        Path python = newKit(KitTemplate.PYTHON, "shop");
+        try (HostUnderTest host = new HostUnderTest(directory)) {
+            assertThat(host.ready().kits()).hasSize(2);
+            assertThat(host.ready().warnings()).isEmpty();
+        }
+
+        for (Path kit : List.of(javaScript, python)) {
+            Files.writeString(kit, Files.readString(kit).replace("ctx.spawn(", "ctx.spwan("));
+        }
+
+        assertThat(output("tsc", "--checkJs", "--noEmit", "--lib", "es2023", "scripts/web.js"))
+                .contains("'spwan' does not exist");
+        assertThat(output("mypy", "scripts/shop.py")).contains("no attribute \"spwan\"", "Found 1 error");
+    }
+
+    private Path newKit(KitTemplate template, String name) throws IOException {
+        Path kit = template.write(
+                        new KitTemplate.Names(name, "", "", new ApiRepository(directory)), directory.resolve("scripts"))
+                .getFirst();
+        assertThat(new KitTypes(SCRIPTS.resolve("types")).addTo(kit)).isPresent();
+        return kit;
     }
 
     @Test

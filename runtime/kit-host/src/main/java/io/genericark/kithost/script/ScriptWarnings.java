@@ -41,7 +41,9 @@ final class ScriptWarnings {
                 .filter(other -> other.kit().isPresent())
                 .anyMatch(other ->
                         ExecutableKit.description(Path.of(other.source())).equals(source));
-        return isDescription ? Optional.empty() : Optional.of("is not a kit, because " + IgnoredScript.cause(source));
+        return isDescription || source.toString().matches(".*\\.(d\\.ts|pyi)")
+                ? Optional.empty()
+                : Optional.of("is not a kit, because " + IgnoredScript.cause(source));
     }
 
     private static Optional<String> ofKit(RecoveryKit kit, Path source) {

@@ -1,5 +1,6 @@
 package io.genericark.shell.command.kit;
 
+import io.genericark.authoring.KitTypes;
 import io.genericark.authoring.template.ApiRepository;
 import io.genericark.authoring.template.KitTemplate;
 import io.genericark.core.Message;
@@ -58,6 +59,7 @@ final class KitNewCommand extends Subcommand implements Callable<Integer> {
                             + " 'maven' of an installation of ark there",
                     repository.directory());
         }
+        addTypes(Path.of(files.getFirst()));
         printErr("Next: {}", Message.unstructured(next(files.getFirst())));
         return Exit.OK.code();
     }
@@ -78,6 +80,16 @@ final class KitNewCommand extends Subcommand implements Callable<Integer> {
                     "{} already exists; nothing was written. Next: choose another name, or --dir DIR", e.getMessage());
         } catch (IllegalArgumentException e) {
             throw Exit.USAGE.failure(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw Exit.FAILED.failure("cannot write the kit: {}", e.getMessage());
+        }
+    }
+
+    private void addTypes(Path kit) {
+        try {
+            KitTypes.ofThisInstallation()
+                    .addTo(kit)
+                    .ifPresent(types -> printErr("{} has the types for your editor", types));
         } catch (IOException e) {
             throw Exit.FAILED.failure("cannot write the kit: {}", e.getMessage());
         }
