@@ -9,6 +9,7 @@ export const kit = {
   checkAfterRemove: true,
   needs: ['exec', 'processes', 'network'],
   timeouts: { restore: '30s', remove: '20s', quickCheck: '5s', recover: '30s' },
+  linuxOnly: true,
   parameters: {
     config: { default: '/etc/haproxy/haproxy.cfg', help: 'absolute path of the configuration; each resource has its own' },
     'pid-file': { default: '', help: 'gets the pid of the master; empty: /run/ark-haproxy-TAG.pid' },

@@ -43,6 +43,7 @@ kit: Kit = {
     'checkAfterRemove': True,
     'needs': ['exec', 'processes', 'files'],
     'timeouts': {'restore': '30m', 'remove': '5m', 'quickCheck': '30s', 'recover': '30m'},
+    'linuxOnly': True,
     'parameters': {
         'mode': {'values': ['shared-disk', 'replication'], 'default': 'shared-disk',
                  'help': 'without the policy replication: where the data is'},

@@ -25,6 +25,7 @@ kit = {
     'needs': ['exec', 'processes', 'files', 'network'],
     'standalonePreflight': True,
     'timeouts': {'restore': '60s', 'remove': '30s', 'quickCheck': '10s', 'recover': '60s'},
+    'linuxOnly': True,
     'parameters': {
         'directories': {'type': 'list', 'required': True, 'help': 'absolute paths to export; add new ones at the end, and keep the order'},
         'state-directory': {'required': True, 'help': 'existing directory on the moving disk, outside of the exports: clients and log'},

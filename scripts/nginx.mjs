@@ -10,6 +10,7 @@ export const kit = {
   checkAfterRemove: true,
   needs: ['exec', 'processes', 'files', 'network'],
   timeouts: { restore: '30s', remove: '20s', quickCheck: '5s', recover: '30s' },
+  linuxOnly: true,
   parameters: {
     config: { default: '/etc/nginx/nginx.conf', help: 'absolute path of the configuration; each resource has its own' },
     'pid-file': { default: '/run/nginx.pid', help: 'what the configuration says after pid' },

@@ -41,6 +41,7 @@ kit: Kit = {
     'checkAfterRemove': True,
     'needs': ['exec', 'processes', 'files', 'network', 'secrets'],
     'timeouts': {'restore': '30m', 'remove': '60s', 'quickCheck': '15s', 'recover': '30m'},
+    'linuxOnly': True,
     'parameters': {
         'mode': {'values': ['shared-disk', 'streaming'], 'default': 'shared-disk',
                  'help': 'without the policy replication: where the data is'},

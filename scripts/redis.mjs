@@ -21,6 +21,7 @@ export const kit = {
   needs: ['exec', 'files'],
   synchronous: false,
   timeouts: { restore: '10m', remove: '3m', quickCheck: '15s', recover: '10m' },
+  linuxOnly: true,
   parameters: {
     'data-directory': { required: true, help: 'absolute path; has redis.conf, and gets redis.log and redis.pid' },
     port: { type: 'integer', default: 6379, min: 1, max: 65535, help: 'TCP port, unless members names it' },

@@ -23,6 +23,7 @@ kit = {
     'needs': ['exec', 'processes', 'files', 'network', 'secrets'],
     'standalonePreflight': True,
     'timeouts': {'restore': '60s', 'remove': '30s', 'quickCheck': '15s', 'recover': '60s'},
+    'linuxOnly': True,
     'parameters': {
         'state-directory': {'required': True, 'help': 'existing directory on the moving disk, outside of the shares: accounts and log'},
         'server-name': {'required': True, 'help': 'NetBIOS name, up to 15 characters; the accounts belong to it, so never change it'},

@@ -22,6 +22,12 @@ declare namespace ark {
     synchronous?: boolean;
     /** Whether it only leads clients to a node, as an address or a DNS record does: standbys then check its parents without it. */
     address?: boolean;
+    /** Whether it mounts a file system on its parameter `directory`: resources that name a path there must then depend on it. */
+    mount?: boolean;
+    /** Whether it provides a disk that only one node at a time can open, or of which each node has its own copy. */
+    exclusiveDisk?: boolean;
+    /** Whether its resources are refused on nodes that run Windows. */
+    linuxOnly?: boolean;
     /** Whether its preflight works while the children of the resource are in service on another node. */
     standalonePreflight?: boolean;
     /** How long an action may take, such as '30s'. */

@@ -40,6 +40,9 @@ class Kit(TypedDict, total=False):
     releaseStep: Literal['none']
     synchronous: bool
     address: bool
+    mount: bool
+    exclusiveDisk: bool
+    linuxOnly: bool
     standalonePreflight: bool
     timeouts: Dict[str, str]
     parameters: Dict[str, Parameter]

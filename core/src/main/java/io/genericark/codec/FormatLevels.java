@@ -124,6 +124,7 @@ public final class FormatLevels {
             new NewProperty(6, ClusterKits.class, "plugins", new TreeMap<>()),
             new NewProperty(6, KitReport.class, "system", OperatingSystem.LINUX),
             new NewProperty(9, KitReport.class, "liveParameters", new TreeMap<>()),
+            new NewProperty(10, KitReport.class, "traits", new TreeMap<>()),
             new NewProperty(5, PlacementRules.class, "colocations", new TreeMap<>()),
             new NewProperty(5, FailoverPolicy.class, "rebootAfter", 0),
             new NewProperty(6, Reconfiguration.class, "removedStandbys", new TreeMap<>()),

@@ -11,6 +11,7 @@ import io.genericark.core.drill.DrillPlan;
 import io.genericark.core.drill.Probe;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.kit.KitReport;
+import io.genericark.core.kit.KitTrait;
 import io.genericark.core.kit.KitVersion;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.placement.Colocation;
@@ -288,20 +289,25 @@ final class CommandText {
         return w.takes("--force") ? KitOverride.KITS : KitOverride.NOTHING;
     }
 
-    /** {@code [--windows] KIT=VERSION/HASH[/LIVE-PARAMETER...] ...}, or nothing for a node without kits. */
+    /** {@code [--windows] KIT=VERSION/HASH[/LIVE-PARAMETER...][+TRAIT...] ...}, or nothing for a node without kits. */
     static KitReport kits(Words w) {
         var system = w.takes("--windows") ? OperatingSystem.WINDOWS : OperatingSystem.LINUX;
         var kits = new TreeMap<String, KitVersion>();
         var live = new TreeMap<String, SortedSet<String>>();
+        var traits = new TreeMap<String, SortedSet<KitTrait>>();
         while (w.peek().contains("=")) {
             var pair = w.next().split("=", -1);
-            var at = pair[1].split("/", -1);
+            var parts = List.of(pair[1].split("\\+", -1));
+            for (var trait : parts.subList(1, parts.size())) {
+                traits.computeIfAbsent(pair[0], _ -> new TreeSet<>()).add(KitTrait.valueOf(trait));
+            }
+            var at = parts.getFirst().split("/", -1);
             kits.put(pair[0], new KitVersion(at[0], at[1]));
             if (at.length > 2) {
                 live.put(pair[0], new TreeSet<>(List.of(at).subList(2, at.length)));
             }
         }
-        return new KitReport(kits, new TreeMap<>(), system, live);
+        return new KitReport(kits, new TreeMap<>(), system, live, traits);
     }
 
     private static Command extend(Words w) {

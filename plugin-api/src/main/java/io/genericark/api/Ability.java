@@ -87,6 +87,27 @@ public enum Ability {
      */
     NOTHING_TO_RELEASE,
     /**
+     * The resource mounts a file system on its parameter {@code directory}, from its parameter {@code device} if it has one. Resources that
+     * name a path there must depend on it. A flag {@code reservation} makes the disk refuse the writes of a former owner. No action belongs
+     * to this.
+     *
+     * @since 0.7.0
+     */
+    MOUNT,
+    /**
+     * The resource provides a disk that only one node at a time can open, or of which each node has its own copy. A file system on it then
+     * needs neither a reservation nor fencing. No action belongs to this.
+     *
+     * @since 0.7.0
+     */
+    EXCLUSIVE_DISK,
+    /**
+     * Its resources cannot be created on, or extended to, a node that runs Windows. No action belongs to this.
+     *
+     * @since 0.7.0
+     */
+    LINUX_ONLY,
+    /**
      * Names the files that should be the same on all nodes: {@link ComparedFiles}.
      *
      * @since 0.6.0

@@ -7,16 +7,17 @@ import io.genericark.core.Tag;
 import io.genericark.core.advice.Advice;
 import io.genericark.core.advice.Remedies;
 import io.genericark.core.health.Problem.Kind;
+import io.genericark.core.kit.KitTrait;
 import io.genericark.core.resource.ImpliedDependencies;
 import io.genericark.core.resource.MissingDependency;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.FencingMode;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.KitTraits;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +25,6 @@ import java.util.stream.Stream;
  * owner could still write to. Pure.
  */
 public final class StorageProblems {
-    /** The kits with which only one node at a time can open the disk, or each node has its own disk. */
-    private static final Set<String> EXCLUSIVE_DISK_KITS = Set.of("drbd", "ebs-volume");
-
     private static final String BLOCK_DEVICE = "/dev/(?!drbd|shm/).+|(PART)?(UUID|LABEL)=.+";
 
     private StorageProblems() {}
@@ -36,19 +34,26 @@ public final class StorageProblems {
      * is uncertain.
      */
     public static Stream<Problem> missingDependencies(ClusterState state) {
-        var implied = new ImpliedDependencies(state.resources().values(), state.dependencies());
+        var implied = implied(state);
         return state.resources().values().stream()
                 .flatMap(resource -> implied.missingOf(resource).stream().map(missing -> problem(resource, missing)));
     }
 
     /** The first dependency that one of these resources certainly lacks. */
     public static Optional<MissingDependency> firstMissing(ClusterState state, Collection<Tag> tags) {
-        var implied = new ImpliedDependencies(state.resources().values(), state.dependencies());
+        var implied = implied(state);
         return tags.stream()
                 .flatMap(tag -> Stream.ofNullable(state.resources().get(tag)))
                 .flatMap(resource -> implied.missingOf(resource).stream())
                 .filter(MissingDependency::isCertain)
                 .findFirst();
+    }
+
+    private static ImpliedDependencies implied(ClusterState state) {
+        var fileSystems = state.resources().values().stream()
+                .filter(resource -> KitTraits.has(state, resource, KitTrait.MOUNT))
+                .toList();
+        return new ImpliedDependencies(fileSystems, state.dependencies());
     }
 
     private static Problem problem(Resource resource, MissingDependency missing) {
@@ -70,17 +75,17 @@ public final class StorageProblems {
         }
         return state.resources().values().stream()
                 .filter(resource -> isUnprotected(state, resource))
-                .map(StorageProblems::unprotected);
+                .map(resource -> unprotected(state, resource));
     }
 
     private static boolean isUnprotected(ClusterState state, Resource resource) {
         var nodes = resource.priorities().keySet();
-        return ImpliedDependencies.mounts(resource)
+        return KitTraits.has(state, resource, KitTrait.MOUNT)
                 && nodes.size() > 1
                 && nodes.stream().map(resource::parametersOn).anyMatch(StorageProblems::isUnreservedDisk)
                 && Hierarchies.withDescendants(state, resource.tag()).stream()
                         .flatMap(tag -> Stream.ofNullable(state.resources().get(tag)))
-                        .noneMatch(needed -> EXCLUSIVE_DISK_KITS.contains(needed.kit()));
+                        .noneMatch(needed -> KitTraits.has(state, needed, KitTrait.EXCLUSIVE_DISK));
     }
 
     private static boolean isUnreservedDisk(Map<String, String> parameters) {
@@ -89,7 +94,7 @@ public final class StorageProblems {
                 && !"true".equals(parameters.get("reservation"));
     }
 
-    private static Problem unprotected(Resource resource) {
+    private static Problem unprotected(ClusterState state, Resource resource) {
         var tag = resource.tag();
         var fence = Remedies.decide("ark cluster set fencing KIT --mode before");
         return new Problem(
@@ -99,7 +104,7 @@ public final class StorageProblems {
                 tag.value(),
                 Message.of(MessageId.SHARED_DISK_UNPROTECTED, tag),
                 Message.of("a node that is paused or cannot unmount it may write while the next owner does"),
-                resource.kit().equals("filesystem")
+                KitTraits.has(state, resource, KitTrait.RESERVATION)
                         ? Advice.choice(
                                 "{}, or {}", Remedies.decide("ark resource set {} reservation=true --now", tag), fence)
                         : Advice.of(fence));

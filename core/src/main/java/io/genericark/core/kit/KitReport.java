@@ -12,16 +12,28 @@ import java.util.TreeMap;
  * @param taken the number of the newest push of each kit that it has written to its disk
  * @param system what the kits run on
  * @param liveParameters of each loaded kit that declares some, those whose new values a running resource gets at once
+ * @param traits of each loaded kit that declares some
  */
 public record KitReport(
         SortedMap<String, KitVersion> kits,
         SortedMap<String, Long> taken,
         OperatingSystem system,
-        SortedMap<String, SortedSet<String>> liveParameters) {
+        SortedMap<String, SortedSet<String>> liveParameters,
+        SortedMap<String, SortedSet<KitTrait>> traits) {
     public KitReport {
         kits = Collections.unmodifiableSortedMap(new TreeMap<>(kits));
         taken = Collections.unmodifiableSortedMap(new TreeMap<>(taken));
         liveParameters = Collections.unmodifiableSortedMap(new TreeMap<>(liveParameters));
+        traits = Collections.unmodifiableSortedMap(new TreeMap<>(traits));
+    }
+
+    /** Creates a report without traits. */
+    public KitReport(
+            SortedMap<String, KitVersion> kits,
+            SortedMap<String, Long> taken,
+            OperatingSystem system,
+            SortedMap<String, SortedSet<String>> liveParameters) {
+        this(kits, taken, system, liveParameters, new TreeMap<>());
     }
 
     /** Creates a report without live parameters. */
@@ -34,8 +46,18 @@ public record KitReport(
         this(kits, taken, OperatingSystem.LINUX);
     }
 
-    /** What nodes of version 0.5.0 can read. */
+    public boolean declares(String kit, KitTrait trait) {
+        var declared = traits.get(kit);
+        return declared != null && declared.contains(trait);
+    }
+
+    /** What nodes of version 0.6.0 can read. */
+    public KitReport withoutTraits() {
+        return traits.isEmpty() ? this : new KitReport(kits, taken, system, liveParameters);
+    }
+
+    /** Nodes of version 0.5.0 cannot read those either. */
     public KitReport withoutLiveParameters() {
-        return liveParameters.isEmpty() ? this : new KitReport(kits, taken, system);
+        return liveParameters.isEmpty() ? this : new KitReport(kits, taken, system, new TreeMap<>(), traits);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * <p>A kit declares a path by the name of its parameter, which ends in {@code dir}, {@code directory} or {@code directories}.
  */
 public final class ImpliedDependencies {
-    private static final Set<String> MOUNTING_KITS = Set.of("filesystem", "ocf:heartbeat:Filesystem");
     private static final String MOUNT_POINT = "directory";
     private static final String DECLARED_PATH = "(?i).*(dir|directory|directories)";
 
@@ -33,25 +33,27 @@ public final class ImpliedDependencies {
 
     private final Map<MountPoint, List<Tag>> mounts =
             new TreeMap<>(Comparator.comparing(MountPoint::node).thenComparing(MountPoint::path));
+    private final Set<Tag> fileSystems = new TreeSet<>();
     private final DependencyGraph graph;
 
-    public ImpliedDependencies(Collection<Resource> resources, SortedSet<Dependency> dependencies) {
+    /** @param fileSystems the resources that mount a {@code device} on a {@code directory} */
+    public ImpliedDependencies(Collection<Resource> fileSystems, SortedSet<Dependency> dependencies) {
         graph = DependencyGraph.of(dependencies);
-        resources.stream().filter(ImpliedDependencies::mounts).forEach(this::addMountPoints);
+        fileSystems.forEach(this::add);
     }
 
-    /** Whether the resource mounts a {@code device} on a {@code directory}. */
-    public static boolean mounts(Resource resource) {
-        return MOUNTING_KITS.contains(resource.kit());
+    /** The directory on which a file system is mounted on this node; empty if it names none. */
+    public static Optional<String> mountPoint(Resource fileSystem, NodeId node) {
+        return Optional.ofNullable(fileSystem.parametersOn(node).get(MOUNT_POINT))
+                .filter(directory -> directory.startsWith("/"));
     }
 
-    /** The directory on which a resource mounts a file system on this node; empty if it mounts none. */
-    public static Optional<String> mountPoint(Resource resource, NodeId node) {
-        return Optional.ofNullable(resource.parametersOn(node).get(MOUNT_POINT))
-                .filter(directory -> mounts(resource) && directory.startsWith("/"));
+    private boolean mounts(Resource resource) {
+        return fileSystems.contains(resource.tag());
     }
 
-    private void addMountPoints(Resource resource) {
+    private void add(Resource resource) {
+        fileSystems.add(resource.tag());
         for (var node : resource.priorities().keySet()) {
             mountPoint(resource, node)
                     .ifPresent(directory -> mounts.computeIfAbsent(
@@ -76,7 +78,7 @@ public final class ImpliedDependencies {
     }
 
     /** The absolute paths in a value. Any value may be a list, except those of a file system. */
-    private static Stream<String> paths(Resource resource, String value) {
+    private Stream<String> paths(Resource resource, String value) {
         var elements = mounts(resource) ? Stream.of(value) : Stream.of(value.split(","));
         return elements.map(String::strip).filter(element -> element.startsWith("/"));
     }

@@ -163,7 +163,7 @@ public enum Feature {
     /** A stop and a restart can have a reason, and the state remembers who has stopped a resource. */
     STOP_REQUESTS(9),
 
-    /** The traits of a kit are those that it declares, and no longer follow from its name. */
+    /** Nodes report the {@link KitTraits} that their kits declare. */
     KIT_TRAITS(10),
     ;
 

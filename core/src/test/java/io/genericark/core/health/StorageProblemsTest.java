@@ -1,6 +1,7 @@
 package io.genericark.core.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -8,13 +9,20 @@ import io.genericark.core.Timing;
 import io.genericark.core.advice.Remedies;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
+import io.genericark.core.kit.KitReport;
+import io.genericark.core.kit.KitTrait;
+import io.genericark.core.kit.KitVersion;
+import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -134,6 +142,48 @@ class StorageProblemsTest {
         assertThat(StorageProblems.unprotectedDisks(state))
                 .extracting(Problem::subject)
                 .containsExactly("labelled", "outer");
+    }
+
+    @Test
+    void aVendorsKitGetsTheChecksOfWhatItDeclares() {
+        create("shared", "acme-fs", "device=/dev/sdc directory=/srv/shop");
+        create("reservable", "acme-scsi.py", "device=/dev/sdd directory=/srv/mail");
+        create("attached", "filesystem", "device=/dev/sde directory=/srv/www");
+        create("volume", "acme-volume", "");
+        depend("attached", "volume");
+        create("user", "shop", "data-dir=/srv/shop/data");
+        assertThat(missing()).isEmpty();
+
+        report(Map.of(
+                "acme-fs", Set.of(KitTrait.MOUNT),
+                "acme-scsi", Set.of(KitTrait.MOUNT, KitTrait.RESERVATION),
+                "acme-volume", Set.of(KitTrait.EXCLUSIVE_DISK)));
+
+        assertThat(missing()).containsExactly("ark resource depend user shared");
+        assertThat(StorageProblems.unprotectedDisks(state))
+                .extracting(Problem::subject, problem -> problem.next().text().contains("reservation=true"))
+                .containsExactly(tuple("outer", true), tuple("reservable", true), tuple("shared", false));
+    }
+
+    @Test
+    void aCopyOfAShippedKitThatDeclaresNothingKeepsItsChecks() {
+        create("user", "shop", "data-dir=/srv/db/data");
+
+        report(Map.of("filesystem", Set.of(), "acme-fs", Set.of(KitTrait.MOUNT)));
+
+        assertThat(missing()).containsExactly("ark resource depend user outer");
+    }
+
+    private void report(Map<String, Set<KitTrait>> declared) {
+        var kits = new TreeMap<String, KitVersion>();
+        var traits = new TreeMap<String, SortedSet<KitTrait>>();
+        declared.forEach((kit, its) -> {
+            kits.put(kit, new KitVersion("1.0", "3f2a9c01"));
+            traits.put(kit, new TreeSet<>(its));
+        });
+        traits.values().removeIf(Set::isEmpty);
+        apply(new Command.ReportKits(
+                B, 1, new KitReport(kits, new TreeMap<>(), OperatingSystem.LINUX, new TreeMap<>(), traits)));
     }
 
     private List<String> missing() {

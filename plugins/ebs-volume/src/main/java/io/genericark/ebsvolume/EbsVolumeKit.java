@@ -1,5 +1,6 @@
 package io.genericark.ebsvolume;
 
+import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
@@ -22,9 +23,11 @@ import io.genericark.ebsvolume.VolumeChange.Force;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -63,6 +66,13 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
         super(DESCRIPTOR, node, pause);
         this.devices = devices;
         this.detachments = new DetachmentClock(nanos);
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+        var all = EnumSet.of(Ability.EXCLUSIVE_DISK, Ability.LINUX_ONLY);
+        all.addAll(super.abilities());
+        return Set.copyOf(all);
     }
 
     /**

@@ -47,7 +47,7 @@ public final class PrivateIpKit extends Ec2Kit<ObservedInterface, AddressChange>
 
     @Override
     public Set<Ability> abilities() {
-        return Ability.of(this, Ability.ADDRESS);
+        return Ability.of(this, Ability.ADDRESS, Ability.LINUX_ONLY);
     }
 
     /**

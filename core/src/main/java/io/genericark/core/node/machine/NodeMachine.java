@@ -72,7 +72,8 @@ public final class NodeMachine {
         if (kits == null) {
             return;
         }
-        var readable = nodeStep.cluster.has(Feature.LIVE_PARAMETERS) ? kits : kits.withoutLiveParameters();
+        var readable = nodeStep.cluster.has(Feature.KIT_TRAITS) ? kits : kits.withoutTraits();
+        readable = nodeStep.cluster.has(Feature.LIVE_PARAMETERS) ? readable : readable.withoutLiveParameters();
         var reported = nodeStep.cluster.kits().reported(nodeStep.self, nodeStep.incarnation);
         if (kits.equals(reported)) {
             nodeStep.kits = reported; // the next steps compare one reference instead of every kit

@@ -3,6 +3,10 @@ package io.genericark.core.rules.candidates;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.RejectedException;
+import io.genericark.core.kit.IncarnationKitReport;
+import io.genericark.core.kit.KitReport;
+import io.genericark.core.kit.KitTrait;
+import io.genericark.core.kit.NamedKits;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
@@ -69,12 +73,28 @@ public final class SystemAffinity {
                     next);
         }
         var known = state.kits().onNodes().get(node);
-        var kit = KitCompatibility.baseName(resource.kit());
-        if (known != null && hasWindows(state) && !known.report().kits().containsKey(kit)) {
-            var refusal = known.report().system().refusal(kit);
+        if (known != null && hasWindows(state)) {
+            var refusal = refusal(state, KitCompatibility.baseName(resource.kit()), known.report());
             if (refusal != null) {
                 throw RejectedException.because("{} cannot run on {}: {}", resource.tag(), node, refusal);
             }
         }
+    }
+
+    /** A node that has a kit of this name decides alone: it may be another kit than that of the other system. */
+    private static @Nullable Message refusal(ClusterState state, String kit, KitReport report) {
+        var hasKit = report.kits().containsKey(kit);
+        var byName = hasKit ? null : NamedKits.refusal(report.system(), kit);
+        if (byName != null || report.system() == OperatingSystem.LINUX) {
+            return byName;
+        }
+        var reports = hasKit
+                ? Stream.of(report)
+                : state.kits().onNodes().values().stream().map(IncarnationKitReport::report);
+        return reports.anyMatch(each -> each.declares(kit, KitTrait.LINUX_ONLY))
+                ? Message.of(
+                        "kit {} declares that it runs only on Linux. Next: choose nodes that run Linux, or another kit",
+                        kit)
+                : null;
     }
 }

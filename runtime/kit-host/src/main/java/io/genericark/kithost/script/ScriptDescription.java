@@ -34,6 +34,9 @@ import java.util.stream.Stream;
  * python   = system
  * synchronous = true
  * address  = false
+ * mount    = false
+ * exclusiveDisk = false
+ * linuxOnly = false
  * standalonePreflight = false
  * timeouts { restore = 30s, remove = 10s, quickCheck = 5s, recover = 30s, release = 0s }
  * parameters {
@@ -59,6 +62,9 @@ final class ScriptDescription {
             "checkAfterRemove",
             "releaseStep",
             "address",
+            "mount",
+            "exclusiveDisk",
+            "linuxOnly",
             "standalonePreflight");
     private static final Set<String> TIMEOUTS = Set.of("restore", "remove", "quickCheck", "recover", "release");
     private static final Set<String> PARAMETER =
@@ -70,6 +76,9 @@ final class ScriptDescription {
             new Declaration("remote", true, Ability.NO_CHECK_AFTER_REMOVE),
             new Declaration("synchronous", false, Ability.ASYNCHRONOUS_ONLY),
             new Declaration("address", true, Ability.ADDRESS),
+            new Declaration("mount", true, Ability.MOUNT),
+            new Declaration("exclusiveDisk", true, Ability.EXCLUSIVE_DISK),
+            new Declaration("linuxOnly", true, Ability.LINUX_ONLY),
             new Declaration("standalonePreflight", true, Ability.STANDALONE_PREFLIGHT));
 
     /** The flag, and its value, by which a script declares an ability that has no action. */
@@ -149,6 +158,11 @@ final class ScriptDescription {
                 if (config.hasPath(each.key()) && config.getBoolean(each.key()) == each.value()) {
                     abilities.add(each.ability());
                 }
+            }
+            if (abilities.contains(Ability.MOUNT) && !config.hasPath("parameters.directory")) {
+                throw new IllegalArgumentException(
+                        where(config)
+                                + "a kit with mount = true names its mount point in the parameter 'directory'; declare that parameter");
             }
             if (releaseStep(config) == ReleaseStep.NONE) {
                 abilities.add(Ability.NOTHING_TO_RELEASE);

@@ -18,7 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +37,7 @@ class ShippedKitsTest {
         var shipped = new ShippedKits(SampleKits.DIRECTORY, children, Python.SYSTEM, work.resolve("copies"));
         List<UnloadedKit> loaded = new ArrayList<>();
         List<String> standalone = new ArrayList<>();
+        Map<String, Set<Ability>> abilities = new HashMap<>();
         List<RefusedFile> refused = new ArrayList<>();
         var read =
                 shipped.load(_ -> false, kit -> assertThat(kit).as("requested").isNull(), refused::add);
@@ -47,6 +51,7 @@ class ShippedKitsTest {
                     var said = found.kit().descriptor();
                     loaded.add(
                             new UnloadedKit(said.name(), said.version(), said.summary(), found.source(), found.hash()));
+                    abilities.put(said.name(), found.kit().abilities());
                     if (found.kit().abilities().contains(Ability.STANDALONE_PREFLIGHT)) {
                         standalone.add(said.name());
                     }
@@ -57,6 +62,10 @@ class ShippedKitsTest {
         assertThat(left).isEmpty();
         assertThat(loaded).containsExactlyInAnyOrderElementsOf(read);
         assertThat(standalone).contains("filesystem", "nfs-server", "samba");
+        assertThat(abilities.get("filesystem")).contains(Ability.MOUNT, Ability.LINUX_ONLY);
+        assertThat(abilities.get("drbd")).contains(Ability.EXCLUSIVE_DISK, Ability.LINUX_ONLY);
+        assertThat(List.of("postgresql", "mariadb", "redis", "nginx", "haproxy", "nfs-server", "samba"))
+                .allSatisfy(kit -> assertThat(abilities.get(kit)).contains(Ability.LINUX_ONLY));
     }
 
     @Test

@@ -1,12 +1,13 @@
 package io.genericark.node.checks;
 
 import io.genericark.api.Ability;
+import io.genericark.core.kit.KitTrait;
 import io.genericark.core.resource.CheckAfterRemove;
-import io.genericark.core.resource.ImpliedDependencies;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.KitTraits;
 import io.genericark.kitclient.protocol.KitInfo;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * @param tracking what the last owner has observed
  * @param kit empty if it is made on demand, or not loaded
  */
-record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit) {
+record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit, boolean mounts) {
     static ProbeRule of(ClusterState state, Resource resource, List<KitInfo> kits) {
         var name = KitCompatibility.baseName(resource.kit());
         return new ProbeRule(
@@ -25,7 +26,8 @@ record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit) {
                 state.trackingOf(resource.tag()),
                 kits.stream()
                         .filter(each -> each.descriptor().name().equals(name))
-                        .findFirst());
+                        .findFirst(),
+                KitTraits.has(state, resource, KitTrait.MOUNT));
     }
 
     /** Kits that are made on demand decide that themselves. */
@@ -45,7 +47,7 @@ record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit) {
 
     /** A node of version 0.5.0 distrusts such a check if its first start has found the disk mounted by hand. */
     private boolean readsMountTable() {
-        return ImpliedDependencies.mounts(resource) && policy() != CheckAfterRemove.OFF;
+        return mounts && policy() != CheckAfterRemove.OFF;
     }
 
     /** Whether an error of the standby check needs no other node for comparison. Before the first start, an init script looks like any kit. */
@@ -55,7 +57,7 @@ record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit) {
                     || tracking.findsLocalCopy(policy())
                     || readsMountTable();
         }
-        return isDeclared() || ImpliedDependencies.mounts(resource) || (isAdapter() && !isAgent());
+        return isDeclared() || mounts || (isAdapter() && !isAgent());
     }
 
     /** The {@code status} of many init scripts always succeeds. Agents are written for the probes of Pacemaker. */

@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.kit.KitTrait;
 import io.genericark.core.resource.ImpliedDependencies;
+import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.KitTraits;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,10 +28,16 @@ final class OwnDisks {
     static List<Path> of(ClusterState state, Tag tag, NodeId node) {
         return Hierarchies.of(state, tag).members().stream()
                 .flatMap(member -> Stream.ofNullable(state.resources().get(member)))
-                .flatMap(member -> ImpliedDependencies.mountPoint(member, node).or(() -> ofUnit(member.kit())).stream())
+                .flatMap(member -> mountPoint(state, member, node).stream())
                 .map(directory -> Path.of(directory).normalize())
                 .filter(Path::isAbsolute)
                 .toList();
+    }
+
+    private static Optional<String> mountPoint(ClusterState state, Resource resource, NodeId node) {
+        return KitTraits.has(state, resource, KitTrait.MOUNT)
+                ? ImpliedDependencies.mountPoint(resource, node)
+                : ofUnit(resource.kit());
     }
 
     /** A mount unit is named after its mount point, with {@code -} for a slash and {@code \xNN} for other bytes: systemd.unit(5). */

@@ -8,6 +8,7 @@ import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
 import io.genericark.core.Message;
 import io.genericark.core.Tag;
+import io.genericark.core.kit.NamedKits;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.kitclient.protocol.AgentParameters;
@@ -43,7 +44,7 @@ public final class KitCheck {
         if (name.indexOf(':') >= 0 && !list.refused().isEmpty()) {
             return list.refused().getFirst().reason();
         }
-        var unsupported = Platform.isWindows() ? OperatingSystem.WINDOWS.refusal(name) : null;
+        var unsupported = Platform.isWindows() ? NamedKits.refusal(OperatingSystem.WINDOWS, name) : null;
         if (unsupported != null) {
             return unsupported.text();
         }
