@@ -13,5 +13,6 @@ export default [
       'css/use-baseline': ['error', { allowProperties: ['accent-color', 'user-select'], available: 'newly' }], // a browser may ignore these two
     },
   },
+  { files: ['scripts/**/*.{js,mjs}', 'runtime/**/*.js'], languageOptions: { globals: globals['shared-node-browser'] } },
   { files: ['shell/web/**/*.js'], languageOptions: { globals: globals.browser } },
 ];

@@ -1,4 +1,8 @@
-// What prelude.js uses of GraalJS, for the type checker.
+// What the preludes use of GraalJS, for the type checker.
 declare const Graal: {
   setUnhandledPromiseRejectionHandler(handler: (reason: any) => void): void;
 };
+
+interface String {
+  toWellFormed(): string;
+}

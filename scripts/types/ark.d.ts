@@ -1,6 +1,6 @@
 // Type definitions, so that editors complete kits in JavaScript. In a kit, write before a function: /** @param {ark.Context} ctx */
 // and before the description: /** @type {ark.Kit} */
-// ../jsconfig.json makes editors read this file. All times are milliseconds, unless a text carries a unit ('5s').
+// ../jsconfig.json makes editors read this file. A time is a number of milliseconds, or a text with a unit ('5s').
 
 declare namespace ark {
   /** The description of a kit; every field is optional. */
@@ -36,6 +36,9 @@ declare namespace ark {
     parameters?: Record<string, Parameter>;
   }
 
+  /** Milliseconds, or a text with a unit: '500ms', '5s', '2m' or '1h'. */
+  type Time = number | string;
+
   type Need = 'exec' | 'processes' | 'files' | 'network' | 'secrets';
 
   interface Parameter {
@@ -54,6 +57,8 @@ declare namespace ark {
   /** What quickCheck and deepCheck return. */
   type Health =
     | boolean
+    | HttpAnswer
+    | Response
     | { health: 'healthy' | 'drifted' | 'failed' | 'unanswered' | 'unknown'; reason?: string; warning?: string };
 
   /** What nodeCheck returns. `by` is a time with its zone, such as 2027-01-31T02:00:00Z. */
@@ -129,7 +134,7 @@ declare namespace ark {
 
   interface ExecOptions {
     /** Ends the program after this time, or when the action's time is over. */
-    timeout?: number;
+    timeout?: Time;
     /** The user it runs as; needs a node that runs as root. */
     user?: string;
     /** The directory that it runs in; the scripts directory when left out. */
@@ -169,11 +174,15 @@ declare namespace ark {
     method?: string;
     headers?: Record<string, string>;
     body?: string;
+    /** The only certificates to trust: the absolute path of a PEM file, or its text. */
+    ca?: string;
     /** 5000 when left out. */
-    timeout?: number;
+    timeout?: Time;
   }
 
   interface HttpAnswer {
+    /** Whether the status is from 200 to 299. */
+    ok: boolean;
     status: number;
     /** The first 64 KiB. */
     body: string;
@@ -187,14 +196,14 @@ declare namespace ark {
     /** An address, optionally with a port; the machine's own servers when left out. */
     server?: string;
     /** 2000 when left out. */
-    timeout?: number;
+    timeout?: Time;
   }
 
   interface WaitOptions {
     /** The rest of the action's time when left out. */
-    timeout?: number;
+    timeout?: Time;
     /** 100 when left out. */
-    interval?: number;
+    interval?: Time;
     /** What is waited for, in the error message. */
     what?: string;
   }
@@ -248,10 +257,11 @@ declare namespace ark {
     removeFile(path: string): boolean;
     exists(path: string): boolean;
     listDir(path: string): string[] | null;
-    tcpConnect(address: string, port: number, timeout?: number): boolean;
+    tcpConnect(address: string, port: number, timeout?: Time): boolean;
     http(url: string, options?: HttpOptions): HttpAnswer;
     dns(name: string, options?: DnsOptions): string[];
-    sleep(millis: number): void;
+    sleep(time: Time): void;
+    /** With an async function, it returns a promise. */
     waitUntil<T>(fn: () => T, options?: WaitOptions): T;
     readonly state: State;
     /** aws.ec2.describeRouteTables({ RouteTableIds: [...] }); arguments and results have the names of the AWS API. */
@@ -285,4 +295,138 @@ declare namespace ark {
   }
 }
 
-declare const console: ark.Log & { log(...words: unknown[]): void };
+// The globals that kits share with browsers and Node.js.
+
+declare const console: Record<
+  'log' | 'info' | 'debug' | 'warn' | 'error' | 'trace' | 'dir' | 'table' | 'assert' | 'count' | 'countReset' | 'group' | 'groupEnd' | 'time' | 'timeLog' | 'timeEnd',
+  (...values: unknown[]) => void
+>;
+declare const performance: { now(): number };
+
+interface Timeout {
+  ref(): this;
+  unref(): this;
+}
+declare function setTimeout(callback: (...values: any[]) => unknown, delay?: ark.Time, ...values: unknown[]): Timeout;
+declare function setInterval(callback: (...values: any[]) => unknown, delay?: ark.Time, ...values: unknown[]): Timeout;
+declare function clearTimeout(timer: Timeout | number | undefined): void;
+declare function clearInterval(timer: Timeout | number | undefined): void;
+declare function queueMicrotask(callback: () => unknown): void;
+
+declare function atob(base64: string): string;
+declare function btoa(bytes: string): string;
+declare function structuredClone<T>(value: T): T;
+
+declare class DOMException extends Error {
+  constructor(message?: string, name?: string);
+  readonly code: number;
+}
+
+declare class TextEncoder {
+  readonly encoding: string;
+  encode(text?: string): Uint8Array;
+  encodeInto(text: string, into: Uint8Array): { read: number; written: number };
+}
+
+declare class TextDecoder {
+  constructor(encoding?: string, options?: { fatal?: boolean; ignoreBOM?: boolean });
+  readonly encoding: string;
+  decode(bytes?: ArrayBuffer | ArrayBufferView, options?: { stream?: boolean }): string;
+}
+
+declare class AbortSignal {
+  static timeout(time: ark.Time): AbortSignal;
+  static abort(reason?: unknown): AbortSignal;
+  static any(signals: Iterable<AbortSignal>): AbortSignal;
+  readonly aborted: boolean;
+  readonly reason: any;
+  onabort: ((event: { target: AbortSignal }) => unknown) | null;
+  throwIfAborted(): void;
+  addEventListener(type: 'abort', listener: (event: { target: AbortSignal }) => unknown, options?: { once?: boolean }): void;
+  removeEventListener(type: 'abort', listener: (event: { target: AbortSignal }) => unknown): void;
+}
+
+declare class AbortController {
+  readonly signal: AbortSignal;
+  abort(reason?: unknown): void;
+}
+
+interface NamedValues extends Iterable<[string, string]> {
+  append(name: string, value: string | number): void;
+  set(name: string, value: string | number): void;
+  delete(name: string): void;
+  get(name: string): string | null;
+  has(name: string): boolean;
+  entries(): IterableIterator<[string, string]>;
+  keys(): IterableIterator<string>;
+  values(): IterableIterator<string>;
+  forEach(callback: (value: string, name: string) => void): void;
+}
+type NamedValuesInit = Record<string, string | number> | Iterable<string[]>;
+
+interface URLSearchParams extends NamedValues {}
+declare class URLSearchParams {
+  constructor(init?: string | NamedValuesInit);
+  readonly size: number;
+  getAll(name: string): string[];
+  sort(): void;
+}
+
+interface URL
+  extends Record<'href' | 'protocol' | 'username' | 'password' | 'host' | 'hostname' | 'port' | 'pathname' | 'search' | 'hash', string> {}
+declare class URL {
+  constructor(url: string | URL, base?: string | URL);
+  static canParse(url: string, base?: string | URL): boolean;
+  static parse(url: string, base?: string | URL): URL | null;
+  readonly origin: string;
+  readonly searchParams: URLSearchParams;
+  toJSON(): string;
+}
+
+interface Headers extends NamedValues {}
+declare class Headers {
+  constructor(init?: NamedValuesInit);
+  getSetCookie(): string[];
+}
+
+type BodyInit = string | URLSearchParams | ArrayBuffer | ArrayBufferView | null;
+
+interface Body {
+  readonly headers: Headers;
+  readonly url: string;
+  /** Kits have no streams. */
+  readonly body: { cancel(): Promise<void> } | null;
+  readonly bodyUsed: boolean;
+  text(): Promise<string>;
+  json(): Promise<any>;
+  bytes(): Promise<Uint8Array>;
+  arrayBuffer(): Promise<ArrayBuffer>;
+  clone(): this;
+}
+
+interface RequestInit {
+  method?: string;
+  headers?: NamedValuesInit;
+  body?: BodyInit;
+  redirect?: 'follow' | 'manual' | 'error';
+  signal?: AbortSignal | null;
+}
+
+interface Request extends Body {}
+declare class Request {
+  constructor(input: string | URL | Request, init?: RequestInit);
+  readonly method: string;
+}
+
+interface Response extends Body {}
+declare class Response {
+  constructor(body?: BodyInit, init?: { status?: number; statusText?: string; headers?: NamedValuesInit });
+  static json(value: unknown, init?: { status?: number; statusText?: string; headers?: NamedValuesInit }): Response;
+  readonly ok: boolean;
+  readonly status: number;
+  readonly statusText: string;
+  readonly redirected: boolean;
+}
+
+/** `ca` has the only certificates to trust: the absolute path of a PEM file, or its text. */
+declare function fetch(input: string | URL | Request, init?: RequestInit & { ca?: string }): Promise<Response>;

@@ -72,6 +72,10 @@ final class FirstAttempts {
                     export function restore(ctx) { shopctl(ctx, 'start'); }
                     export function remove(ctx) { shopctl(ctx, 'stop'); }
                     """ + JS_CHECK),
+            works("fetch.js", JS + """
+                    export const quickCheck = async (ctx) =>
+                      ctx.exec(['SHOPCTL', 'status']).ok || (await fetch('http://127.0.0.1:CLOSED/')).ok;
+                    """),
             works("export-default.js", JS_HELPER + "export default " + JS_OBJECT),
             works("module-exports.js", JS_HELPER + "module.exports = " + JS_OBJECT),
             works(
@@ -124,10 +128,6 @@ final class FirstAttempts {
                     "always.js",
                     "said healthy before",
                     JS + "export const quickCheck = (ctx) => !!ctx.exec(['SHOPCTL', 'status']);"),
-            warned(
-                    "fetch.js",
-                    "ctx.http(url)",
-                    JS + "export const quickCheck = async () => (await fetch('http://127.0.0.1:CLOSED/')).ok;"),
             warned(
                     "process-env.js",
                     "ctx.parameters",

@@ -547,7 +547,7 @@ class ScriptCallsTest {
                 .isEqualTo("\"3rd\"");
 
         FromHost.Finished value =
-                run("calls", "ctx.waitUntil(() => 0, { timeout: 50, interval: 10, what: 'port 80 to open' })");
+                run("calls", "ctx.waitUntil(() => 0, { timeout: '50ms', interval: 10, what: 'port 80 to open' })");
         FromHost.Finished thrown = run(
                 "calls",
                 "ctx.waitUntil(() => { throw new Error('refused'); }, { timeout: 50, interval: 10, what: 'an answer' })");

@@ -9,14 +9,9 @@ import java.util.regex.Pattern;
 
 /** What browsers and Node.js have, but JavaScript kits do not, and what a kit uses instead. */
 public final class MissingGlobals {
-    private static final String TEXT = "strings; ctx.exec, ctx.readFile and ctx.http take and return them";
-    private static final String WAIT = "ctx.sleep(milliseconds) or ctx.waitUntil(function)";
     private static final Map<String, String> SUBSTITUTES = Map.ofEntries(
-            entry("setTimeout", WAIT),
-            entry("setInterval", WAIT),
-            entry("setImmediate", WAIT),
-            entry("fetch", "ctx.http(url)"),
-            entry("XMLHttpRequest", "ctx.http(url)"),
+            entry("setImmediate", "setTimeout(function, 0)"),
+            entry("XMLHttpRequest", "fetch(url)"),
             entry(
                     "require",
                     "import, for files in the scripts directory, and the functions of ctx, such as ctx.exec, for everything else"),
@@ -24,12 +19,7 @@ public final class MissingGlobals {
             entry(
                     "Java",
                     "ctx.exec(['program', 'argument']) and the other functions of ctx, or write the kit as a jar"),
-            entry("Buffer", TEXT),
-            entry("TextEncoder", TEXT),
-            entry("TextDecoder", TEXT),
-            entry("URL", TEXT),
-            entry("structuredClone", "JSON.parse(JSON.stringify(value))"),
-            entry("queueMicrotask", "Promise.resolve().then(function)"));
+            entry("Buffer", "strings, TextEncoder and TextDecoder, or btoa and atob for Base64"));
 
     private static final Pattern UNDEFINED = Pattern.compile("ReferenceError: (\\w+) is not defined");
     private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"|`[^`]*`");

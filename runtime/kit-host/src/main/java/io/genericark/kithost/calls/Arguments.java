@@ -1,6 +1,5 @@
 package io.genericark.kithost.calls;
 
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,17 +44,6 @@ final class Arguments {
                             member -> map.put(member.getKey(), member.getValue().asString()));
         }
         return map;
-    }
-
-    static Duration millis(JsonNode arguments, String name, Duration otherwise) {
-        JsonNode value = arguments.path(name);
-        if (!given(arguments, name) || (value.isNumber() && value.asDouble() == 0)) {
-            return otherwise;
-        }
-        if (!value.isNumber() || value.asDouble() < 0) {
-            throw new IllegalArgumentException(name + " must be a number of milliseconds, not " + shown(value));
-        }
-        return Duration.ofMillis(Math.max(1, value.asLong()));
     }
 
     static boolean given(JsonNode arguments, String name) {

@@ -11,7 +11,7 @@ public final class CallHistory {
 
     /** The calls that neither see nor change the service; a program counts once it is found. */
     private static final Set<String> WITHOUT_CONTACT =
-            Set.of("log", "warn", "gate", "timeLeft", "sleep", "exec", "spawn");
+            Set.of("log", "warn", "gate", "timeLeft", "sleep", "millis", "timer", "fetch.next", "exec", "spawn");
 
     /** The calls that delete something, and return false if the process or file was already gone. */
     private static final Set<String> DELETING = Set.of("kill", "removeFile");

@@ -92,7 +92,7 @@ record ExecCalls(KitContext ctx, ActionProcesses processes, Needs needs, CallHis
         }
         return new ExecRequest(
                 argv,
-                Arguments.millis(arguments, "timeout", ctx.timeLeft()),
+                Times.of(arguments, "timeout", ctx.timeLeft()),
                 account(Arguments.text(arguments, "user", "")),
                 directory(Arguments.text(arguments, "cwd", "")),
                 Arguments.map(arguments, "env"),
@@ -131,7 +131,7 @@ record ExecCalls(KitContext ctx, ActionProcesses processes, Needs needs, CallHis
         if (names.isEmpty()) {
             return values;
         }
-        needs.require(Need.SECRETS, "exec with secretEnv");
+        needs.require(Need.SECRETS, "ctx.exec with secretEnv");
         if (!(ctx instanceof HostContext host)) {
             throw denied("secrets are not available", "the kit does not run in a kit-host", "run it on a node");
         }

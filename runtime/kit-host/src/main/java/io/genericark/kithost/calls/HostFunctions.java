@@ -7,7 +7,6 @@ import io.genericark.kithost.child.ActionProcesses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,26 +18,30 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The functions that a script can call during one action: a name and JSON in, JSON out ({@code {"value": ...}} or
- * {@code {"error": {"kind", "message", "health"}}}). Calls that the kit does not declare are refused, a dry run changes nothing, and no
+ * {@code {"error": {"kind", "message", "health", "code"}}}). Calls that the kit does not declare are refused, a dry run changes nothing, and no
  * answer contains a secret that the action has used. Called on the guest's thread; every call returns when it is interrupted.
  */
 public final class HostFunctions {
 
     private static final JsonMapper JSON = JsonMapper.shared();
-    private static final Set<String> UNTRACED = Set.of("log", "timeLeft");
-    private static final int LONGEST_TRACED = 600;
+    private static final Set<String> UNTRACED = Set.of("log", "timeLeft", "millis", "timer");
 
     private final KitContext ctx;
     private final Needs needs;
     private final Map<String, HostCall> calls = new HashMap<>();
     private final CallHistory history = new CallHistory();
+    private final CallTrace trace;
+    private final FetchCalls fetches;
     private volatile boolean hasAskedElsewhere;
 
     /** The functions for one action of a kit. */
     public HostFunctions(KitContext ctx, ActionProcesses processes, Needs needs) {
         this.ctx = ctx;
         this.needs = needs;
+        this.trace = new CallTrace(ctx);
+        this.fetches = new FetchCalls(trace);
         forTheAction();
+        forTheEventLoop();
         forTheMachine(processes);
         StateCalls state = new StateCalls(ctx);
         calls.put("state.get", state::get);
@@ -58,10 +61,27 @@ public final class HostFunctions {
             return null;
         });
         calls.put("sleep", arguments -> {
-            Thread.sleep(Math.max(0, arguments.path("millis").asLong(0)));
+            Thread.sleep(Times.pause("the time", arguments.path("millis")));
             return null;
         });
         needing(Need.EXEC, "letGo", changing("letGo", this::addReleaseStep));
+    }
+
+    private void forTheEventLoop() {
+        calls.put("millis", arguments -> Times.pause("a time", arguments.path("delay")));
+        calls.put("timer", arguments -> {
+            long began = System.nanoTime() - (long) (arguments.path("waited").asDouble() * 1e6);
+            trace.write(
+                    Arguments.text(arguments, "name"), arguments.path("delay").toString(), "fired", began);
+            return null;
+        });
+        calls.put("fetch", arguments -> {
+            needs.require(Need.NETWORK, "fetch");
+            return fetches.start(arguments);
+        });
+        calls.put("fetch.read", fetches::read);
+        calls.put("fetch.cancel", fetches::cancel);
+        calls.put("fetch.next", fetches::next);
     }
 
     private void forTheMachine(ActionProcesses processes) {
@@ -83,7 +103,7 @@ public final class HostFunctions {
         needing(Need.NETWORK, "http", new HttpCalls(ctx)::http);
         LibraryCalls libraries = new LibraryCalls(ctx);
         calls.put("library", arguments -> {
-            needs.require(Need.NETWORK, Arguments.text(arguments, "library"));
+            needs.require(Need.NETWORK, "ctx." + Arguments.text(arguments, "library"));
             hasAskedElsewhere = true;
             return libraries.call(arguments);
         });
@@ -91,7 +111,7 @@ public final class HostFunctions {
 
     private void needing(Need need, String name, HostCall call) {
         calls.put(name, arguments -> {
-            needs.require(need, name);
+            needs.require(need, "ctx." + name);
             return call.answer(arguments);
         });
     }
@@ -106,32 +126,37 @@ public final class HostFunctions {
     /** Runs a call and returns its answer. */
     public String call(String name, String json) {
         long began = System.nanoTime();
-        String result = "was stopped";
+        boolean isOfFetch = name.startsWith("fetch"); // FetchCalls traces a request when it has a result
+        String result = isOfFetch ? "" : "was stopped";
         try {
             JsonNode arguments = JSON.readTree(json);
             history.began(name);
             JsonNode answer = masked(JSON.valueToTree(answer(name, arguments)));
             history.answered(name, arguments, answer);
-            result = ctx.log().isTraceEnabled() ? "= " + answer : "";
+            result = trace.isOn() && !isOfFetch ? "= " + answer : "";
             return JSON.writeValueAsString(JSON.createObjectNode().set("value", answer));
         } catch (KitException | IOException | UncheckedIOException | IllegalArgumentException e) {
-            Map<String, String> error = error(name, e);
-            result = "threw " + error.get("kind") + ": " + error.get("message");
-            return JSON.writeValueAsString(JSON.createObjectNode().set("error", masked(JSON.valueToTree(error))));
+            CallError error = error(name, e);
+            result = error.traced();
+            return JSON.writeValueAsString(
+                    JSON.createObjectNode().set("error", masked(JSON.valueToTree(error.members()))));
         } catch (InterruptedException e) {
             throw new IllegalStateException("stopped", e); // the context is about to be closed
         } finally {
-            if (ctx.log().isTraceEnabled() && !UNTRACED.contains(name)) {
-                long millis = Duration.ofNanos(System.nanoTime() - began).toMillis();
-                ctx.log()
-                        .trace(
-                                "ctx.{}({}) {}  [{} ms]",
-                                name,
-                                shown(json.equals("{}") ? "" : json),
-                                shown(result),
-                                millis);
+            if (!result.isEmpty() && !UNTRACED.contains(name)) {
+                trace.write(isOfFetch ? name : "ctx." + name, json.equals("{}") ? "" : json, result, began);
             }
         }
+    }
+
+    /** The method and URL of each request of {@code fetch} that the script waits for. */
+    public List<String> awaitedRequests() {
+        return fetches.awaited();
+    }
+
+    /** Ends the requests of {@code fetch}, and closes their connections. Does not block. */
+    public void endRequests() {
+        fetches.close();
     }
 
     public CallHistory history() {
@@ -141,12 +166,6 @@ public final class HostFunctions {
     /** Whether the script has called AWS. */
     public boolean hasAskedElsewhere() {
         return hasAskedElsewhere;
-    }
-
-    /** Masks first, because a part of a secret would not be recognised. */
-    private String shown(String text) {
-        String masked = ctx instanceof HostContext host ? host.masking().apply(text) : text;
-        return masked.length() <= LONGEST_TRACED ? masked : masked.substring(0, LONGEST_TRACED) + "...";
     }
 
     private @Nullable Object answer(String name, JsonNode arguments)
@@ -162,12 +181,11 @@ public final class HostFunctions {
         return ctx instanceof HostContext host ? host.masking().apply(answer) : answer;
     }
 
-    private static Map<String, String> error(String name, Exception thrown) {
-        String message = String.valueOf(thrown.getMessage());
+    private static CallError error(String name, Exception thrown) {
         return switch (thrown) {
-            case KitException e -> Map.of("kind", e.kind().name(), "message", message);
-            case NoResponseException e -> Map.of("kind", e.kind().name(), "message", message, "health", e.health());
-            default -> Map.of("kind", KitException.Kind.BROKEN.name(), "message", name + ": " + words(thrown));
+            case KitException e -> CallError.of(e);
+            case CallError e -> e;
+            default -> new CallError(KitException.Kind.BROKEN, name + ": " + words(thrown), null, null);
         };
     }
 

@@ -50,7 +50,7 @@ public final class Needs {
         if (!granted.contains(need)) {
             throw new KitException(
                     KitException.Kind.DENIED,
-                    "ctx." + call + " was refused",
+                    call + " was refused",
                     declared
                             ? "it requires '" + need.word() + "', and the kit declares only " + words()
                             : "it requires '" + need.word() + "', which a kit must declare",

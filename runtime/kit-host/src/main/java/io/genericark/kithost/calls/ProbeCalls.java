@@ -29,7 +29,7 @@ record ProbeCalls(KitContext ctx) {
     Object tcpConnect(JsonNode arguments) throws InterruptedException {
         String address = Arguments.text(arguments, "address");
         int port = arguments.path("port").asInt();
-        Duration timeout = BlockingCalls.within(Arguments.millis(arguments, "timeout", CONNECT_WITHIN), ctx.timeLeft());
+        Duration timeout = BlockingCalls.within(Times.of(arguments, "timeout", CONNECT_WITHIN), ctx.timeLeft());
         try {
             return BlockingCalls.call(() -> connects(address, port, timeout), timeout)
                     .orElse(false);
@@ -52,7 +52,7 @@ record ProbeCalls(KitContext ctx) {
         if (!TYPES.contains(type)) {
             throw new IllegalArgumentException("type '" + type + "' is unknown; use " + String.join(", ", TYPES));
         }
-        Duration timeout = BlockingCalls.within(Arguments.millis(arguments, "timeout", RESOLVE_WITHIN), ctx.timeLeft());
+        Duration timeout = BlockingCalls.within(Times.of(arguments, "timeout", RESOLVE_WITHIN), ctx.timeLeft());
         Resolver resolver = resolver(Arguments.text(arguments, "server", ""));
         resolver.setTimeout(timeout);
         Lookup lookup = new Lookup(Name.fromString(name, Name.root), Type.value(type));

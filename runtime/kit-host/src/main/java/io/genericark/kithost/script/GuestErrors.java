@@ -18,6 +18,11 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Converts what guest code threw to a {@link KitException} with file and line. Called while the context is open. */
 final class GuestErrors {
+    static final String NO_PLACE = "at an unknown line";
+
+    /** Where an error of {@code fetch} has its text for operators, since the standard's message is only "fetch failed". */
+    private static final String REPORT = "arkReport";
+
     private static final int MOST_FRAMES = 30;
     private static final Pattern JAVA_CLASS =
             Pattern.compile("\\b(java|javax|com\\.oracle|org\\.graalvm)(\\.[\\w$]+)+(: )?");
@@ -109,6 +114,7 @@ final class GuestErrors {
         try {
             // GraalJS puts the name of the class before the message, and that of a KitError tells an operator nothing.
             String own = member(thrown, "kind").isEmpty() ? "" : member(thrown, "message");
+            own = member(thrown, REPORT).isEmpty() ? own : member(thrown, REPORT);
             String message = own.isBlank() ? thrown.getMessage() : own;
             return message == null || message.isBlank() ? "the script threw something without a message" : message;
         } catch (RuntimeException e) {
@@ -142,7 +148,7 @@ final class GuestErrors {
                 .findFirst()
                 .or(() -> Optional.ofNullable(own).filter(GuestErrors::isOfAKit))
                 .map(section -> "at " + section.getSource().getName() + ":" + section.getStartLine())
-                .orElse("at an unknown line");
+                .orElse(NO_PLACE);
     }
 
     private static boolean isOfAKit(@Nullable SourceSection section) {

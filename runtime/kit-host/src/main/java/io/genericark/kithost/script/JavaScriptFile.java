@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -90,7 +91,10 @@ final class JavaScriptFile implements ScriptFile {
         return engine.runOnce(
                 OutputStream.nullOutputStream(),
                 jail,
-                context -> context.eval(DESCRIBE).execute(members(context)).asString(),
+                context -> {
+                    JavaScriptGlobals.define(context);
+                    return context.eval(DESCRIBE).execute(members(context)).asString();
+                },
                 PolyglotEngine.Limits.LOADING);
     }
 
@@ -100,22 +104,52 @@ final class JavaScriptFile implements ScriptFile {
         engine.runOnce(
                 OutputStream.nullOutputStream(),
                 jail,
-                context -> context.eval(PRELUDE).execute(border, "{}", members(context)),
+                context -> prelude(context, border, "{}"),
                 PolyglotEngine.Limits.LOADING);
     }
 
     @Override
     public String call(String function, Action action) throws KitException {
         ProxyExecutable border = arguments -> action.host().call(arguments[0].asString(), arguments[1].asString());
-        return engine.runOnce(
-                new LogStream(action.log()),
-                jail,
-                context -> {
-                    Value call = context.eval(PRELUDE).execute(border, action.facts(), members(context));
-                    call.invokeMember("begin", function); // promises are settled when this returns
-                    return call.invokeMember("finish").asString();
-                },
-                PolyglotEngine.Limits.of(action));
+        try {
+            return engine.runOnce(
+                    new LogStream(action.log()),
+                    jail,
+                    context -> run(prelude(context, border, action.facts()), function),
+                    PolyglotEngine.Limits.of(action));
+        } catch (KitException e) {
+            throw withRequests(e, action.host().awaitedRequests());
+        } finally {
+            action.host().endRequests();
+        }
+    }
+
+    private Value prelude(Context context, ProxyExecutable border, String facts) throws KitException {
+        Value runtime = JavaScriptGlobals.define(context);
+        return context.eval(PRELUDE).execute(border, facts, members(context), runtime);
+    }
+
+    /** The event loop is here, because GraalJS runs the jobs of promises only when a call from Java returns. */
+    private static String run(Value prelude, String function) {
+        prelude.invokeMember("begin", function);
+        boolean isPending = true;
+        while (isPending) {
+            isPending = prelude.invokeMember("turn").asBoolean();
+        }
+        return prelude.invokeMember("finish").asString();
+    }
+
+    /** A script that is stopped while it awaits a response is at no line of its own, so this names the request. */
+    private static KitException withRequests(KitException thrown, List<String> awaited) {
+        return awaited.isEmpty() || !(thrown.getCause() instanceof ScriptError error && error.wasStopped())
+                ? thrown
+                : new KitException(
+                        thrown.kind(),
+                        thrown.what(),
+                        thrown.why().replace(" " + GuestErrors.NO_PLACE, "") + " while it waited for "
+                                + awaited.getFirst(),
+                        thrown.next(),
+                        error);
     }
 
     private Value members(Context context) throws KitException {
@@ -195,7 +229,7 @@ final class JavaScriptFile implements ScriptFile {
                 .build();
     }
 
-    private static Source internal(String name, String text) {
+    static Source internal(String name, String text) {
         return Source.newBuilder("js", text, name).internal(true).buildLiteral();
     }
 }

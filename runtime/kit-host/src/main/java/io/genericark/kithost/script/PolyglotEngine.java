@@ -40,7 +40,16 @@ final class PolyglotEngine {
 
         private Map<String, String> options() {
             return switch (this) {
-                case JAVASCRIPT -> Map.of("js.esm-eval-returns-exports", "true", "js.unhandled-rejections", "handler");
+                case JAVASCRIPT ->
+                    Map.of(
+                            "js.esm-eval-returns-exports",
+                            "true",
+                            "js.unhandled-rejections",
+                            "handler",
+                            "js.text-encoding",
+                            "true",
+                            "js.performance",
+                            "true");
                 case PYTHON -> Map.of("python.PosixModuleBackend", "java", "python.DontWriteBytecodeFlag", "true");
             };
         }
@@ -157,7 +166,7 @@ final class PolyglotEngine {
                     "the script was stopped",
                     where,
                     "",
-                    new ScriptError("", stop.callStack()));
+                    ScriptError.stoppedIn(stop.callStack()));
         }
 
         /** Stops the guest code, and waits until it has ended or the time is over. */

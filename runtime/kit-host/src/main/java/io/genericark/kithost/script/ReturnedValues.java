@@ -15,6 +15,8 @@ import tools.jackson.databind.JsonNode;
  * nothing                          success                        unknown
  * true, a successful program       success                        healthy
  * false, a failed program          failure                        failed
+ * an HTTP response below 400     success                        healthy
+ * another HTTP response          failure                        failed
  * 0                                success                        healthy, if the last program succeeded
  * another exit code                failure                        failed, if the last program failed
  * another number, such as a pid    accident                       unknown
@@ -23,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 final class ReturnedValues {
 
     private static final int EXIT_CODES = 256;
+    private static final int FIRST_HTTP_STATUS = 100;
     private static final int FIRST_HTTP_ERROR = 400;
 
     /** What an action has reported. */
@@ -73,8 +76,9 @@ final class ReturnedValues {
             return Optional.of("the result of a program that " + CallHistory.ending(value))
                     .filter(_ -> isFalse(value.path("ok")));
         }
-        if (value.has("headers") && value.path("status").asInt(0) >= FIRST_HTTP_ERROR) {
-            return Optional.of("a response with the status " + value.path("status"));
+        if (isResponse(value)) { // a redirect is not ok, but no failure
+            return Optional.of("a response with the status " + value.path("status"))
+                    .filter(_ -> value.path("status").asInt() >= FIRST_HTTP_ERROR);
         }
         boolean saysSo = isFalse(value.path("ok"))
                 || isFalse(value.path("success"))
@@ -84,6 +88,10 @@ final class ReturnedValues {
 
     private static boolean isFalse(JsonNode value) {
         return value.isBoolean() && !value.asBoolean();
+    }
+
+    private static boolean isResponse(JsonNode value) {
+        return value.has("headers") && value.path("status").asInt(0) >= FIRST_HTTP_STATUS;
     }
 
     private static boolean isProgram(JsonNode value) {
@@ -96,6 +104,11 @@ final class ReturnedValues {
         }
         if (isProgram(value)) {
             return ofProgram(value);
+        }
+        if (isResponse(value) && !value.has("health")) {
+            return failure(value)
+                    .map(response -> Health.failed("quickCheck returned " + response))
+                    .orElse(Health.healthy());
         }
         if (value.isInt()) { // by itself, 0 may as well be a count of processes
             return calls.lastProgram()

@@ -10,6 +10,7 @@ final class ScriptError extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final String health;
+    private final boolean wasStopped;
     private final transient List<String> callStack;
 
     /**
@@ -17,9 +18,23 @@ final class ScriptError extends Exception {
      * @param callStack innermost call first
      */
     ScriptError(String health, List<String> callStack) {
+        this(health, callStack, false);
+    }
+
+    /** The script has not thrown, but was stopped in these calls. */
+    static ScriptError stoppedIn(List<String> callStack) {
+        return new ScriptError("", callStack, true);
+    }
+
+    private ScriptError(String health, List<String> callStack, boolean wasStopped) {
         super(null, null, false, false);
+        this.wasStopped = wasStopped;
         this.health = health;
         this.callStack = List.copyOf(callStack);
+    }
+
+    boolean wasStopped() {
+        return wasStopped;
     }
 
     /** The result of a check that has thrown this; empty if the error says nothing about the service. */

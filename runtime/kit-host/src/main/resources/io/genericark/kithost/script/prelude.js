@@ -1,7 +1,8 @@
 // The interface between a JavaScript kit and the kit-host. It passes only JSON texts, so that neither side can keep or
 // change an object of the other. `host(name, json)` returns {value} or {error: {kind, message, health}}.
+// `runtime` is the result of globals.js.
 /* global Graal */
-(host, facts, kit) => {
+(host, facts, kit, runtime) => {
   class KitError extends Error {
     constructor(kind, message, health) {
       super(message);
@@ -16,38 +17,90 @@
     return answer.value;
   };
 
-  const text = (words) =>
-    words.map((word) => (typeof word === 'string' ? word : (JSON.stringify(word) ?? String(word)))).join(' ');
-  const log = (level) => (...words) => call('log', { level, text: text(words) });
+  runtime.call = call;
+
+  const isPromise = (value) => typeof value?.then === 'function';
+  const millis = (time) => (typeof time === 'string' ? call('millis', { delay: time }) : time);
+
+  const errorText = (error) => {
+    const own = error.arkReport ?? (error instanceof KitError ? error.message : `${error.name}: ${error.message}`);
+    return error.cause instanceof Error && !error.arkReport ? `${own}: ${error.cause.arkReport ?? error.cause.message}` : own;
+  };
+
+  // JSON has {} for an error, and cannot write a BigInt or a cycle.
+  const shown = (value) => {
+    if (value instanceof Error) return errorText(value);
+    try {
+      return JSON.stringify(value, (_, each) => (each instanceof Error ? errorText(each) : each)) ?? String(value);
+    } catch {
+      return runtime.part('inspect').inspect(value);
+    }
+  };
+
+  const log = (level) => (...words) =>
+    call('log', { level, text: words.map((word) => (typeof word === 'string' ? word : shown(word))).join(' ') });
 
   // End before the action times out, so that the script's own message is reported.
   const MARGIN = 100;
-  const shown = (last) => {
-    if (last instanceof KitError) return last.message;
-    return last instanceof Error ? `${last.name}: ${last.message}` : (JSON.stringify(last) ?? String(last));
-  };
+  const pendingWaits = new Set();
 
   const waitUntil = (fn, { timeout = Infinity, interval = 100, what = 'the condition' } = {}) => {
     const began = call('timeLeft');
-    const limit = Math.min(timeout, began - MARGIN);
+    const limit = Math.min(millis(timeout), began - MARGIN);
+    const left = () => limit - (began - call('timeLeft'));
+    const failure = (last) =>
+      new KitError('INDETERMINATE', `${what}: not true within ${runtime.timeout(limit, timeout)}; last result: ${shown(last)}`, last?.health);
+    const pauseAfter = (last) => {
+      const rest = left();
+      if (rest <= 0) throw failure(last);
+      return Math.min(millis(interval), rest);
+    };
+    const retried = (thrown) => {
+      if (thrown?.kind === 'DENIED') throw thrown; // retrying does not help
+      return thrown;
+    };
+
+    const awaiting = async (first) => {
+      const loop = runtime.part('loop');
+      const TIME_IS_OVER = Symbol();
+      let timer;
+      const end = new Promise((resolve) => (timer = loop.schedule(() => resolve(TIME_IS_OVER), left()))); // for an attempt that hangs
+      const wait = { what: `ctx.waitUntil for ${what}` };
+      pendingWaits.add(wait);
+      try {
+        let last;
+        for (let attempts = 0; ; attempts++) {
+          try {
+            const result = await Promise.race([attempts === 0 ? first : fn(), end]);
+            if (result === TIME_IS_OVER) {
+              if (attempts > 0) break;
+              last = new KitError('INDETERMINATE', 'none, because the function has not returned', 'unanswered');
+              break;
+            }
+            if (result) return result;
+            last = result;
+          } catch (e) {
+            last = retried(e);
+          }
+          const pause = pauseAfter(last);
+          await new Promise((resolve) => loop.schedule(resolve, pause));
+        }
+        throw failure(last);
+      } finally {
+        loop.cancel(timer);
+        pendingWaits.delete(wait);
+      }
+    };
+
     for (;;) {
       let last;
       try {
         last = fn();
-        if (typeof last?.then === 'function') {
-          throw new KitError('DENIED', 'waitUntil needs a function that returns a value, not a promise');
-        }
-        if (last) return last;
+        if (last) return isPromise(last) ? awaiting(last) : last;
       } catch (e) {
-        if (e?.kind === 'DENIED') throw e; // retrying does not help
-        last = e;
+        last = retried(e);
       }
-      const left = limit - (began - call('timeLeft'));
-      if (left <= 0) {
-        const text = `${what}: not true within ${limit} ms; last result: ${shown(last)}`;
-        throw new KitError('INDETERMINATE', text, last?.health);
-      }
-      call('sleep', { millis: Math.min(interval, left) });
+      call('sleep', { millis: pauseAfter(last) });
     }
   };
 
@@ -109,7 +162,7 @@
     tcpConnect: (address, port, timeout = 1000) => call('tcpConnect', { address, port, timeout }),
     http: (url, options = {}) => call('http', { ...options, url }),
     dns: (name, options = {}) => call('dns', { ...options, name }),
-    sleep: (millis) => call('sleep', { millis }),
+    sleep: (time) => call('sleep', { millis: time }),
     waitUntil,
     readFile: (path) => call('readFile', { path }),
     writeFile: (path, content) => call('writeFile', { path, content: String(content) }),
@@ -125,14 +178,25 @@
     KitError,
   });
 
+  /** A returned error is a failure, and a response of fetch counts like one of ctx.http. */
+  const result = (value) => {
+    if (value instanceof Error) return { ok: false, error: shown(value) };
+    const Response = runtime.parts.messages?.Response;
+    const plain = (each) => (each instanceof Response ? { status: each.status, headers: {} } : each);
+    if (!Response) return value;
+    return Array.isArray(value) ? value.map(plain) : plain(value);
+  };
+
   // The result of a function: undefined until it is known, then a value or what a promise has thrown.
   let settled;
   let rejected;
+  let wasAsync = false;
   Graal.setUnhandledPromiseRejectionHandler((reason) => (rejected ??= { message: shown(reason), health: reason?.health }));
   return {
     begin(name) {
       const value = kit[name](ctx);
-      if (value !== null && typeof value === 'object' && typeof value.then === 'function') {
+      wasAsync = isPromise(value);
+      if (wasAsync) {
         value.then(
           (later) => (settled = { value: later }),
           (thrown) => (settled = { thrown }),
@@ -141,11 +205,19 @@
         settled = { value };
       }
     },
+    /** Runs or awaits one event, and returns whether there may be more to do. */
+    turn: () => !settled && runtime.parts.loop?.turn() === true,
     finish() {
-      if (!settled) throw new KitError('BROKEN', 'the returned promise never settles; use ctx functions, which wait');
+      if (!settled) {
+        const why = rejected ? `; it was not told of this error: ${rejected.message}` : ', because it waits for no timer or request';
+        throw new KitError('BROKEN', `the returned promise never settles${why}`);
+      }
       if ('thrown' in settled) throw settled.thrown;
-      const value = settled.value instanceof Error ? { ok: false, error: shown(settled.value) } : settled.value;
-      return JSON.stringify({ value, rejected });
+      const abandoned = [...[...pendingWaits].map((each) => each.what), ...(runtime.parts.loop?.abandoned(wasAsync) ?? [])];
+      for (const what of new Set(abandoned)) {
+        ctx.log.warn(`${what} was cancelled, because the action has ended. Next: make the function async, and await it`);
+      }
+      return JSON.stringify({ value: result(settled.value), rejected });
     },
   };
 };

@@ -133,7 +133,8 @@ class Context:
             given = {key: value for key, value in arguments.items() if value is not None}
             answer = json.loads(str(host(function, json.dumps(given))))
             if "error" in answer:
-                raise KitError(**answer["error"])
+                error = answer["error"]
+                raise KitError(error["kind"], error["message"], error.get("health"))
             return answer.get("value")
 
         own = self.__dict__

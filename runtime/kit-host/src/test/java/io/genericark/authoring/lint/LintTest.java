@@ -65,12 +65,12 @@ class LintTest {
     @Test
     void whatOnlyBrowsersAndNodeHaveIsNamedWithItsSubstitute() throws Exception {
         script("node.js", """
-            const fs = require('fs'); // fetch(url) is in a comment at the end of a line
-            const queueMicrotask = (work) => work();
+            const fs = require('fs'); // process.exit(1) is in a comment at the end of a line
+            const XMLHttpRequest = (work) => work();
             function restore(ctx) {
-              ctx.exec(['sh', '-c', 'fetch(1)']);
-              queueMicrotask(() => {});
-              setTimeout(() => {}, 100);
+              ctx.exec(['sh', '-c', 'require(1)']);
+              XMLHttpRequest(() => fetch(url));
+              setImmediate(() => {});
             }
             """);
 
@@ -78,8 +78,7 @@ class LintTest {
                 .extracting(finding -> finding.line() + " " + finding.next())
                 .satisfiesExactly(
                         first -> assertThat(first).startsWith("1 use import"),
-                        second -> assertThat(second)
-                                .isEqualTo("6 use ctx.sleep(milliseconds) or ctx.waitUntil(function)"));
+                        second -> assertThat(second).isEqualTo("6 use setTimeout(function, 0)"));
     }
 
     @Test

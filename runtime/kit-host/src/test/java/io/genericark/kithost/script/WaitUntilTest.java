@@ -26,9 +26,12 @@ class WaitUntilTest {
                 .option("engine.WarnInterpreterOnly", "false")
                 .allowExperimentalOptions(true)
                 .option("js.unhandled-rejections", "handler")
+                .option("js.text-encoding", "true")
+                .option("js.performance", "true")
                 .build()) {
             var kit = context.eval("js", "({ restore: (ctx) => ctx.waitUntil(() => false, { what: 'port 80' }) })");
-            var actions = context.eval("js", GuestCode.text("prelude.js")).execute(host, "{}", kit);
+            var actions = context.eval("js", GuestCode.text("prelude.js"))
+                    .execute(host, "{}", kit, JavaScriptGlobals.define(context));
             assertThatThrownBy(() -> actions.invokeMember("begin", "restore"))
                     .hasMessageContaining("port 80: not true within 1400 ms; last result: false");
         }

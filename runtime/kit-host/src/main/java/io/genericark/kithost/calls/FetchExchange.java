@@ -1,0 +1,150 @@
+package io.genericark.kithost.calls;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * One request of {@code fetch} on its own virtual thread. It reports the response's head, and then the body if the script
+ * asks for it. Thread-safe.
+ */
+final class FetchExchange {
+    /** The limit for the bodies that one action reads at the same time. */
+    static final int MAX_BODY_BYTES = 4 * 1024 * 1024;
+
+    /** Read without being asked for, so that a short response frees its connection for the next request. */
+    private static final int READ_AHEAD_BYTES = 64 * 1024;
+
+    private static final int MOST_REDIRECTS = 20;
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+
+    /** What an exchange reports. */
+    sealed interface Event {
+        record Head(int status, String url, boolean redirected, Map<String, List<String>> headers) implements Event {}
+
+        /** @param content the text, or with {@code isBinary} one character for each byte, so that secrets in it can be masked */
+        record Body(String content, boolean isBinary, int size) implements Event {}
+
+        record Failure(CallError error) implements Event {}
+    }
+
+    private final FetchRequest request;
+    private final HttpErrors errors;
+    private final Semaphore freeBytes;
+    private final AtomicInteger heldBytes = new AtomicInteger();
+    private final CountDownLatch bodyWanted = new CountDownLatch(1);
+    private volatile Optional<Thread> thread = Optional.empty();
+    private volatile boolean isEnded;
+
+    /** @param freeBytes what is left of {@link #MAX_BODY_BYTES} */
+    FetchExchange(FetchRequest request, Semaphore freeBytes) {
+        this.request = request;
+        this.errors = new HttpErrors(request.method(), request.uri().toString());
+        this.freeBytes = freeBytes;
+    }
+
+    /** @param redirect the option of that name: {@code follow}, {@code manual} or {@code error} */
+    void start(HttpClient client, String redirect, Consumer<Event> events) {
+        thread = Optional.of(Thread.ofVirtual().name("fetch").start(() -> run(client, redirect, events)));
+    }
+
+    void readBody() {
+        bodyWanted.countDown();
+    }
+
+    /** Closes the connection unless the response is complete, and frees the body. Repeatable. */
+    void end() {
+        isEnded = true;
+        thread.ifPresent(Thread::interrupt);
+        freeBytes.release(heldBytes.getAndSet(0));
+    }
+
+    @Override
+    public String toString() {
+        return errors.method() + " " + errors.url();
+    }
+
+    private void run(HttpClient client, String redirect, Consumer<Event> events) {
+        try {
+            events.accept(exchange(client, redirect, events));
+        } catch (CallError e) {
+            events.accept(new Event.Failure(e));
+        } catch (IOException e) {
+            events.accept(new Event.Failure(errors.of(e)));
+        } catch (RuntimeException e) { // such as an invalid Location; the script must not wait for ever
+            events.accept(new Event.Failure(errors.unusable(String.valueOf(e.getMessage()))));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // by end(), so no script waits
+        } finally {
+            if (isEnded) {
+                freeBytes.release(heldBytes.getAndSet(0));
+            }
+        }
+    }
+
+    private Event exchange(HttpClient client, String redirect, Consumer<Event> events)
+            throws IOException, InterruptedException {
+        FetchRequest current = request;
+        for (int redirects = 0; redirects <= MOST_REDIRECTS; redirects++) {
+            HttpResponse<InputStream> response =
+                    client.send(current.build(), HttpResponse.BodyHandlers.ofInputStream());
+            try (InputStream body = response.body()) {
+                int status = response.statusCode();
+                Optional<String> location = response.headers().firstValue("location");
+                if (!REDIRECTS.contains(status) || location.isEmpty() || redirect.equals("manual")) {
+                    events.accept(new Event.Head(
+                            status,
+                            current.uri().toString(),
+                            redirects > 0,
+                            response.headers().map()));
+                    return body(response, body);
+                }
+                if (redirect.equals("error")) {
+                    throw errors.unusable("unexpected redirect to " + location.get());
+                }
+                current = current.redirected(status, location.get());
+            }
+        }
+        throw errors.unusable("more than " + MOST_REDIRECTS + " redirects");
+    }
+
+    private Event body(HttpResponse<?> response, InputStream sent) throws IOException, InterruptedException {
+        boolean isCompressed = !request.method().equals("HEAD")
+                && response.headers().allValues("content-encoding").contains("gzip");
+        InputStream body;
+        byte[] part;
+        try {
+            body = isCompressed ? new GZIPInputStream(sent) : sent;
+            part = body.readNBytes(READ_AHEAD_BYTES);
+        } finally {
+            bodyWanted.await(); // also a broken body matters only to a script that reads it
+        }
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        while (part.length > 0) {
+            if (!freeBytes.tryAcquire(part.length)) {
+                throw errors.unusable("an action can read only " + MAX_BODY_BYTES / (1024 * 1024)
+                        + " MiB of responses at a time. Next: ask for less, or use only the response's status");
+            }
+            heldBytes.addAndGet(part.length);
+            all.writeBytes(part);
+            part = body.readNBytes(READ_AHEAD_BYTES);
+        }
+        String text = all.toString(StandardCharsets.UTF_8);
+        return Arrays.equals(text.getBytes(StandardCharsets.UTF_8), all.toByteArray())
+                ? new Event.Body(text, false, all.size())
+                : new Event.Body(all.toString(StandardCharsets.ISO_8859_1), true, all.size());
+    }
+}

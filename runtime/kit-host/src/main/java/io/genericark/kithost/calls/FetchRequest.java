@@ -1,0 +1,104 @@
+package io.genericark.kithost.calls;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A request of {@code fetch}, and how the Fetch standard changes it after a redirect. Pure.
+ *
+ * @param headers by name in lower case
+ * @param body with one character for each byte
+ */
+record FetchRequest(String method, URI uri, Map<String, String> headers, String body) {
+
+    /** The client writes these itself. */
+    private static final Set<String> MANAGED = Set.of("host", "connection", "content-length");
+
+    private static final Set<String> OF_THE_BODY =
+            Set.of("content-type", "content-encoding", "content-language", "content-location");
+    private static final Set<String> CREDENTIALS = Set.of("authorization", "proxy-authorization", "cookie");
+    private static final Pattern ORIGIN = Pattern.compile("^(?:[a-zA-Z][\\w+.-]*:)?//[^/?]*");
+
+    /** What a URL may have after its host, but a {@link URI} may not. */
+    private static final Pattern ILLEGAL = Pattern.compile("%(?!\\p{XDigit}{2})|[^\\w\\-.~!$&'()*+,;=:@/?%]");
+
+    static FetchRequest of(JsonNode arguments) {
+        String body = Arguments.given(arguments, "text")
+                ? new String(
+                        Arguments.text(arguments, "text").getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)
+                : Arguments.text(arguments, "bytes", "");
+        Map<String, String> headers = Arguments.map(arguments, "headers");
+        headers.keySet().removeAll(MANAGED);
+        headers.putIfAbsent("accept", "*/*");
+        return new FetchRequest(
+                Arguments.text(arguments, "method"), absolute(uri(Arguments.text(arguments, "url"))), headers, body);
+    }
+
+    HttpRequest build() {
+        HttpRequest.Builder builder = HttpRequest.newBuilder(uri)
+                .method(
+                        method,
+                        body.isEmpty()
+                                ? HttpRequest.BodyPublishers.noBody()
+                                : HttpRequest.BodyPublishers.ofString(body, StandardCharsets.ISO_8859_1));
+        headers.forEach(builder::header);
+        return builder.build();
+    }
+
+    FetchRequest redirected(int status, String location) {
+        URI reference = uri(location);
+        URI target = absolute(
+                location.startsWith("?") // URI.resolve would drop the last segment of the path
+                        ? uri(uri.toString().replaceFirst("\\?.*", "") + location)
+                        : uri.resolve(reference));
+        boolean becomesGet = status == 303 ? !method.equals("HEAD") : status < 303 && method.equals("POST");
+        Map<String, String> kept = new LinkedHashMap<>(headers);
+        if (becomesGet) {
+            kept.keySet().removeAll(OF_THE_BODY);
+        }
+        if (!uri.getScheme().equalsIgnoreCase(target.getScheme())
+                || !uri.getRawAuthority().equalsIgnoreCase(target.getRawAuthority())) {
+            kept.keySet().removeAll(CREDENTIALS);
+        }
+        return new FetchRequest(becomesGet ? "GET" : method, target, kept, becomesGet ? "" : body);
+    }
+
+    private static URI uri(String url) {
+        String sent = url.strip().replaceAll("[\t\r\n]", "").replaceFirst("#.*", "");
+        Matcher origin = ORIGIN.matcher(sent);
+        int path = origin.find() ? origin.end() : 0;
+        String rest = ILLEGAL.matcher(sent.substring(path))
+                .replaceAll(illegal -> HexFormat.of()
+                        .withPrefix("%")
+                        .withUpperCase()
+                        .formatHex(illegal.group().getBytes(StandardCharsets.UTF_8)));
+        try {
+            return new URI(sent.substring(0, path) + (path > 0 && !rest.startsWith("/") ? "/" : "") + rest);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException("'" + url + "' is not a valid URL", e);
+        }
+    }
+
+    private static URI absolute(URI uri) {
+        if (!"http".equalsIgnoreCase(uri.getScheme()) && !"https".equalsIgnoreCase(uri.getScheme())) {
+            throw new IllegalArgumentException("url '" + uri + "' must start with http:// or https://");
+        }
+        if (uri.getRawUserInfo() != null) {
+            throw new IllegalArgumentException(
+                    "a URL cannot have a user and a password. Next: send them in the header Authorization");
+        }
+        if (uri.getHost() == null) {
+            throw new IllegalArgumentException("url '" + uri + "' has no valid host name and port");
+        }
+        return uri;
+    }
+}

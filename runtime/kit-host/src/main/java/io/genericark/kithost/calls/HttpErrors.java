@@ -1,0 +1,79 @@
+package io.genericark.kithost.calls;
+
+import io.genericark.api.KitException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.ProtocolException;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.SignatureException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import javax.net.ssl.SSLException;
+
+/** What the failure of an HTTP request means for a script. The same for {@code ctx.http} and {@code fetch}. Pure. */
+record HttpErrors(String method, String url) {
+
+    CallError of(IOException thrown) {
+        return switch (thrown) {
+            case ConnectException _
+            when origin(thrown) instanceof UnresolvedAddressException ->
+                new CallError(KitException.Kind.TRANSIENT, failed("the host name is not known"), null, "ENOTFOUND");
+            case ConnectException _ ->
+                new CallError(KitException.Kind.TRANSIENT, failed("connection refused"), "failed", "ECONNREFUSED");
+            case SSLException _ -> CallError.of(tls(thrown));
+            case ProtocolException _ -> new CallError(unanswered(), failed(words(thrown)), null, null);
+            default -> new CallError(unanswered(), failed(words(thrown)), "unanswered", "ECONNRESET");
+        };
+    }
+
+    /** The request has timed out. */
+    CallError silence(String why) {
+        return new CallError(unanswered(), failed(why), "unanswered", null);
+    }
+
+    /** An answer that the script cannot be given. It says nothing about the service. */
+    CallError unusable(String why) {
+        return new CallError(KitException.Kind.BROKEN, failed(why), null, null);
+    }
+
+    private String failed(String why) {
+        return method + " " + url + " failed: " + why;
+    }
+
+    private KitException tls(IOException thrown) {
+        String next = switch (origin(thrown)) {
+            case CertificateExpiredException _, CertificateNotYetValidException _ ->
+                "renew the server's certificate, or correct the clock";
+            case CertPathBuilderException _, CertPathValidatorException _, SignatureException _ ->
+                "if the server's certificate is self-signed or from a private certificate authority,"
+                        + " give the path of that certificate or authority as the option ca";
+            case CertificateException _ -> "use a host name or address in the URL that the server's certificate lists";
+            default -> "check that this port speaks HTTPS; if it does not, use http://";
+        };
+        return new KitException(
+                KitException.Kind.DENIED, method + " " + url + " failed", "TLS: " + words(thrown), next);
+    }
+
+    private static Throwable origin(Throwable thrown) {
+        Throwable cause = thrown.getCause();
+        return cause == null ? thrown : origin(cause);
+    }
+
+    /** Outer messages repeat the innermost one with the names of classes. */
+    private static String words(IOException e) {
+        return origin(e) instanceof EOFException || origin(e).getMessage() == null
+                ? "the connection was closed without an answer"
+                : String.valueOf(origin(e).getMessage());
+    }
+
+    /** Requests that only read can be repeated; others may have been processed. */
+    private KitException.Kind unanswered() {
+        return method.equals("GET") || method.equals("HEAD")
+                ? KitException.Kind.TRANSIENT
+                : KitException.Kind.INDETERMINATE;
+    }
+}

@@ -1,0 +1,2 @@
+// Shows any value as text.
+() => ({ inspect: (value) => String(value) });
