@@ -59,6 +59,7 @@
     <jline.version>3.30.17</jline.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
+    <core-js.version>3.45.1</core-js.version><!-- JavaScriptGlobals names it, too -->
     <preact.version>10.26.4</preact.version><!-- 10.26.5 to 10.28.1 have CVE-2026-22028 -->
     <selenium.version>4.53.0</selenium.version>
     <lincheck.version>3.7</lincheck.version>
@@ -203,6 +204,7 @@
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus.version}</version></dependency>
       <dependency><groupId>org.snmp4j</groupId><artifactId>snmp4j</artifactId><version>${snmp4j.version}</version></dependency>
       <dependency><groupId>com.github.seancfoley</groupId><artifactId>ipaddress</artifactId><version>${ipaddress.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>core-js-pure</artifactId><version>${core-js.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version></dependency>
       <dependency><groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>${jgrapht.version}</version></dependency>
 
