@@ -7,14 +7,16 @@
 #     def restore(ctx: "Context"): ...
 #
 # and tell the editor to look for stubs here (mypy: MYPYPATH=types; Pylance: python.analysis.stubPath).
-# All times are milliseconds, unless a text carries a unit ('5s').
+# A time is a number of milliseconds, a text with a unit ('5s'), or a timedelta.
 
+from datetime import timedelta
 from typing import Any, Callable, Dict, List, Mapping, Optional, Sequence, Type, TypedDict, TypeVar, Union
 from typing_extensions import Literal, NotRequired
 
 T = TypeVar("T")
 Kind = Literal["TRANSIENT", "INDETERMINATE", "DENIED", "BROKEN", "NOT_STARTED"]
 Need = Literal["exec", "processes", "files", "network", "secrets"]
+Time = Union[float, str, timedelta]
 Word = Union[str, int, float]
 
 class Parameter(TypedDict, total=False):
@@ -44,7 +46,7 @@ class Kit(TypedDict, total=False):
     exclusiveDisk: bool
     linuxOnly: bool
     standalonePreflight: bool
-    timeouts: Dict[str, str]
+    timeouts: Dict[str, Union[str, timedelta]]
     parameters: Dict[str, Parameter]
 
 class HealthWords(TypedDict):
@@ -158,6 +160,7 @@ class Process(Dict[str, Any]):
     command: str
 
 class HttpAnswer(Dict[str, Any]):
+    ok: bool
     status: int
     body: str
     headers: Dict[str, str]
@@ -200,7 +203,7 @@ class Context:
     def exec(
         self,
         argv: Sequence[Word],
-        timeout: float = ...,
+        timeout: Time = ...,
         user: Optional[str] = ...,
         cwd: Optional[str] = ...,
         env: Optional[Mapping[str, str]] = ...,
@@ -231,28 +234,29 @@ class Context:
     def remove_file(self, path: str) -> bool: ...
     def exists(self, path: str) -> bool: ...
     def list_dir(self, path: str) -> Optional[List[str]]: ...
-    def tcp_connect(self, address: str, port: int, timeout: float = ...) -> bool: ...
+    def tcp_connect(self, address: str, port: int, timeout: Time = ...) -> bool: ...
     def http(
         self,
         url: str,
         method: str = ...,
         headers: Optional[Mapping[str, str]] = ...,
         body: str = ...,
-        timeout: float = ...,
+        timeout: Time = ...,
+        ca: str = ...,
     ) -> HttpAnswer: ...
     def dns(
         self,
         name: str,
         type: Literal["A", "AAAA", "CNAME", "TXT"] = ...,
         server: str = ...,
-        timeout: float = ...,
+        timeout: Time = ...,
     ) -> List[str]: ...
-    def sleep(self, millis: float) -> None: ...
+    def sleep(self, millis: Time) -> None: ...
     def wait_until(
         self,
         fn: Callable[[], T],
-        timeout: Optional[float] = ...,
-        interval: float = ...,
+        timeout: Optional[Time] = ...,
+        interval: Time = ...,
         what: str = ...,
     ) -> T: ...
     state: State

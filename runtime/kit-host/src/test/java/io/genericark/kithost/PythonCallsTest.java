@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PythonCallsTest {
 
     private static final long TIMEOUT_MILLIS = 30_000;
-    private static final String WAIT = "ctx.wait_until(lambda: 0, timeout=30, interval=10, what='port')";
+    private static final String WAIT = "ctx.wait_until(lambda: 0, timeout='30ms', interval=10, what='port')";
 
     @TempDir
     private Path directory;

@@ -4,6 +4,7 @@ import io.genericark.process.CommandRun;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
 import tools.jackson.databind.JsonNode;
 
 /** What a script has done through {@code ctx} in one action. It tells what the script's result means. Thread-safe. */
@@ -21,6 +22,7 @@ public final class CallHistory {
     private volatile boolean wasAlreadyGone;
     private volatile Optional<JsonNode> lastProgram = Optional.empty();
     private volatile Optional<String> lastProgramFailure = Optional.empty();
+    private volatile String timeoutHint = "";
 
     void began(String name) {
         if (!WITHOUT_CONTACT.contains(name)) {
@@ -30,6 +32,20 @@ public final class CallHistory {
 
     void touchesMachine() {
         hasTouchedMachine = true;
+    }
+
+    /** Notes a call that has timed out, and has said so only in its result. */
+    void timedOut(String call, JsonNode arguments, Logger log) {
+        String hint = Times.hint(arguments);
+        if (!hint.isEmpty()) {
+            timeoutHint = " after " + call + " timed out" + hint;
+            log.warn("{} timed out{}", call, hint);
+        }
+    }
+
+    /** What to add to the reason of a failure if a call has timed out whose timeout was probably meant as seconds; else nothing. */
+    public String timeoutHint() {
+        return timeoutHint;
     }
 
     void answered(String name, JsonNode arguments, JsonNode answer) {

@@ -34,6 +34,9 @@ record ExecCalls(KitContext ctx, ActionProcesses processes, Needs needs, CallHis
                     "the action timed out",
                     "");
         }
+        if (result.ending() == ChildResult.Ending.TIMED_OUT) {
+            history.timedOut("ctx.exec", arguments, ctx.log());
+        }
         return Map.of(
                 "ok", result.succeeded(),
                 "exitCode", result.exitCode(),

@@ -97,7 +97,7 @@ public final class HostFunctions {
         needing(Need.FILES, "listDir", files::list);
         needing(Need.FILES, "writeFile", changing("writeFile", files::write));
         needing(Need.FILES, "removeFile", changing("removeFile", files::remove));
-        ProbeCalls probes = new ProbeCalls(ctx);
+        ProbeCalls probes = new ProbeCalls(ctx, history);
         needing(Need.NETWORK, "tcpConnect", probes::tcpConnect);
         needing(Need.NETWORK, "dns", probes::dns);
         needing(Need.NETWORK, "http", new HttpCalls(ctx)::http);

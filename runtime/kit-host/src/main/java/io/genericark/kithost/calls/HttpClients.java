@@ -23,7 +23,7 @@ final class HttpClients {
 
     private HttpClients() {}
 
-    /** A client that trusts the certificate authorities of the Java runtime. */
+    /** A client that trusts the certificate authorities of the machine and of Java. */
     static HttpClient usual() {
         return builder().build();
     }

@@ -1,6 +1,7 @@
 package io.genericark.kithost.calls;
 
 import io.genericark.api.KitException;
+import io.genericark.tls.UntrustedServerException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -45,7 +46,11 @@ record HttpErrors(String method, String url) {
     }
 
     private KitException tls(IOException thrown) {
-        String next = switch (origin(thrown)) {
+        Throwable refusal =
+                origin(thrown) instanceof UntrustedServerException untrusted && untrusted.getSuppressed().length > 0
+                        ? untrusted.getSuppressed()[0] // the error of Java's own check
+                        : thrown;
+        String next = switch (origin(refusal)) {
             case CertificateExpiredException _, CertificateNotYetValidException _ ->
                 "renew the server's certificate, or correct the clock";
             case CertPathBuilderException _, CertPathValidatorException _, SignatureException _ ->

@@ -3,14 +3,21 @@ package io.genericark.kithost.calls;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.PortUnreachableException;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.ExtendedResolver;
 import org.xbill.DNS.Lookup;
+import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Resolver;
@@ -20,7 +27,7 @@ import org.xbill.DNS.Type;
 import tools.jackson.databind.JsonNode;
 
 /** Network checks for a script: TCP connections and DNS queries. */
-record ProbeCalls(KitContext ctx) {
+record ProbeCalls(KitContext ctx, CallHistory history) {
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(1);
     private static final Duration RESOLVE_WITHIN = Duration.ofSeconds(2);
     private static final List<String> TYPES = List.of("A", "AAAA", "CNAME", "TXT");
@@ -31,11 +38,17 @@ record ProbeCalls(KitContext ctx) {
         int port = arguments.path("port").asInt();
         Duration timeout = BlockingCalls.within(Times.of(arguments, "timeout", CONNECT_WITHIN), ctx.timeLeft());
         try {
-            return BlockingCalls.call(() -> connects(address, port, timeout), timeout)
-                    .orElse(false);
+            if (BlockingCalls.call(() -> connects(address, port, timeout), timeout)
+                    .isPresent()) {
+                return true;
+            }
+        } catch (SocketTimeoutException e) {
+            // the socket's own timeout came first
         } catch (IOException e) {
             return false;
         }
+        history.timedOut("ctx.tcpConnect", arguments, ctx.log());
+        return false;
     }
 
     private static boolean connects(String address, int port, Duration timeout) throws IOException {
@@ -46,7 +59,7 @@ record ProbeCalls(KitContext ctx) {
     }
 
     /** Returns all records as sorted strings; empty when there is no such name or record. */
-    Object dns(JsonNode arguments) throws KitException, IOException, InterruptedException {
+    Object dns(JsonNode arguments) throws IOException, InterruptedException {
         String name = Arguments.text(arguments, "name");
         String type = Arguments.text(arguments, "type", "A");
         if (!TYPES.contains(type)) {
@@ -63,14 +76,56 @@ record ProbeCalls(KitContext ctx) {
             case Lookup.SUCCESSFUL, Lookup.HOST_NOT_FOUND, Lookup.TYPE_NOT_FOUND -> true;
             default -> false;
         };
-        if (!answered) {
-            throw new KitException(
-                    KitException.Kind.TRANSIENT,
-                    "DNS query for " + type + " of " + name + " failed",
-                    found.isPresent() ? lookup.getErrorString() : "no answer within " + timeout.toMillis() + " ms",
-                    "");
+        if (answered) {
+            return found.orElse(List.of());
         }
-        return found.orElse(List.of());
+        String failed = "DNS query for " + type + " of " + name + " failed: ";
+        Optional<IOException> error = resolver instanceof NamedServer named ? named.error : Optional.empty();
+        boolean isService = resolver instanceof NamedServer named && named.isOnThisMachine();
+        if (error.filter(ProbeCalls::isRefusal).isPresent()) {
+            throw new CallError(
+                    KitException.Kind.TRANSIENT, failed + "connection refused", isService ? "failed" : null, null);
+        }
+        if (found.isEmpty() || error.isPresent()) {
+            throw new CallError(
+                    KitException.Kind.TRANSIENT,
+                    failed + "no answer within " + timeout.toMillis() + " ms" + Times.hint(arguments),
+                    isService ? "unanswered" : null,
+                    null);
+        }
+        throw new CallError(KitException.Kind.TRANSIENT, failed + lookup.getErrorString(), null, null);
+    }
+
+    private static boolean isRefusal(@Nullable Throwable thrown) {
+        return thrown instanceof PortUnreachableException
+                || thrown instanceof ConnectException
+                || (thrown != null && isRefusal(thrown.getCause()));
+    }
+
+    /** A server that the script has named. It keeps the error of its query, of which a {@link Lookup} gives only a text. */
+    private static final class NamedServer extends SimpleResolver {
+        private volatile Optional<IOException> error = Optional.empty();
+
+        NamedServer(InetSocketAddress address) {
+            super(address);
+        }
+
+        @Override
+        public Message send(Message query) throws IOException {
+            try {
+                return super.send(query);
+            } catch (IOException e) {
+                error = Optional.of(e);
+                throw e;
+            }
+        }
+
+        /** Only then is it the checked service. The silence of another machine's server must not move anything. */
+        boolean isOnThisMachine() throws SocketException {
+            InetAddress address = getAddress().getAddress();
+            return address != null
+                    && (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null);
+        }
     }
 
     private static Resolver resolver(String server) throws IOException {
@@ -82,7 +137,7 @@ record ProbeCalls(KitContext ctx) {
                 (colon > 0 && server.indexOf(':') == colon) || (server.startsWith("[") && server.contains("]:"));
         String host = (hasPort ? server.substring(0, colon) : server).replaceAll("^\\[|]$", "");
         int port = hasPort ? Integer.parseInt(server.substring(colon + 1)) : DNS_PORT;
-        return new SimpleResolver(new InetSocketAddress(host, port));
+        return new NamedServer(new InetSocketAddress(host, port));
     }
 
     private static List<String> texts(Record @Nullable [] records) {

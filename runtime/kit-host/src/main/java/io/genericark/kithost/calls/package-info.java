@@ -3,7 +3,7 @@
  * group of calls (programs, processes, files, network, state) has a small class. {@link io.genericark.kithost.calls.Needs}
  * decides what a kit may use. The calls work on a {@link io.genericark.kithost.calls.HostContext}.
  *
- * <p>Knows no language. Depends on plugin-api, the packages {@code child}, {@code process} and {@code durable}, Jackson and
+ * <p>Knows no language. Depends on plugin-api, the packages {@code child}, {@code process}, {@code durable} and {@code tls}, Jackson and
  * dnsjava.
  */
 @org.jspecify.annotations.NullMarked

@@ -20,7 +20,14 @@ final class JavaScriptGlobals {
             "abort", List.of("AbortController", "AbortSignal"),
             "exception", List.of("DOMException"),
             "messages", List.of("Headers", "Request", "Response"),
-            "fetch", List.of("fetch"));
+            "fetch", List.of("fetch"),
+            "url", List.of("URL", "URLSearchParams"),
+            "base64", List.of("atob", "btoa"),
+            "clone", List.of("structuredClone"),
+            "console", List.of("console"));
+
+    private static final String LIBRARY = "core-js/";
+    private static final String LIBRARY_FILES = "/META-INF/resources/webjars/core-js-pure/3.45.1/";
 
     private static final Source GLOBALS = JavaScriptFile.internal("globals", GuestCode.text("globals.js"));
 
@@ -37,9 +44,18 @@ final class JavaScriptGlobals {
 
     /** Defines the names in a new context, and returns the object that prelude.js calls {@code runtime}. */
     static Value define(Context context) {
-        ProxyExecutable load = arguments -> context.eval(PARTS.computeIfAbsent(
-                arguments[0].asString(),
-                part -> JavaScriptFile.internal(part, GuestCode.text("globals/" + part + ".js"))));
+        ProxyExecutable load =
+                arguments -> context.eval(PARTS.computeIfAbsent(arguments[0].asString(), JavaScriptGlobals::source));
         return context.eval(GLOBALS).execute(load, context.eval(PARTS_BY_NAME));
+    }
+
+    /** The source of a part, or of a module of core-js. Either evaluates to a function. */
+    private static Source source(String name) {
+        return JavaScriptFile.internal(
+                name,
+                name.startsWith(LIBRARY)
+                        ? "(function (module, exports, require) {"
+                                + GuestCode.text(LIBRARY_FILES + name.substring(LIBRARY.length()) + ".js") + "\n})"
+                        : GuestCode.text("globals/" + name + ".js"));
     }
 }

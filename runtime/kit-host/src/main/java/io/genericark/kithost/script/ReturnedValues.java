@@ -42,9 +42,11 @@ final class ReturnedValues {
     private ReturnedValues() {}
 
     static Report report(JsonNode value, CallHistory calls) {
-        String cause = calls.lastProgramFailure().map(why -> " after " + why).orElse("");
+        String cause = calls.timeoutHint().isEmpty()
+                ? calls.lastProgramFailure().map(why -> " after " + why).orElse("")
+                : calls.timeoutHint();
         if (value.isBoolean() && !value.asBoolean()) {
-            return calls.wasAlreadyGone() && cause.isEmpty()
+            return calls.wasAlreadyGone() && calls.lastProgramFailure().isEmpty()
                     ? new Report.Success()
                     : new Report.Failure("false" + cause);
         }
@@ -54,7 +56,7 @@ final class ReturnedValues {
                     : new Report.Accident(value.toString());
         }
         Optional<String> failure = failure(value);
-        return failure.isPresent() ? new Report.Failure(failure.get()) : new Report.Success();
+        return failure.isPresent() ? new Report.Failure(failure.get() + calls.timeoutHint()) : new Report.Success();
     }
 
     /** Negative after a signal; {@code os.system} returns the code times 256. */
@@ -100,10 +102,12 @@ final class ReturnedValues {
 
     static Health health(JsonNode value, CallHistory calls) {
         if (value.isBoolean()) {
-            return value.asBoolean() ? Health.healthy() : Health.failed("quickCheck returned false");
+            return value.asBoolean()
+                    ? Health.healthy()
+                    : Health.failed("quickCheck returned false" + calls.timeoutHint());
         }
         if (isProgram(value)) {
-            return ofProgram(value);
+            return ofProgram(value, calls);
         }
         if (isResponse(value) && !value.has("health")) {
             return failure(value)
@@ -113,7 +117,7 @@ final class ReturnedValues {
         if (value.isInt()) { // by itself, 0 may as well be a count of processes
             return calls.lastProgram()
                     .filter(program -> program.path("exitCode").asInt() == value.asInt())
-                    .map(ReturnedValues::ofProgram)
+                    .map(program -> ofProgram(program, calls))
                     .orElse(Health.unknown("quickCheck returned " + value
                             + "; it must return true or false. Next: compare the number, as in: return code == 0"));
         }
@@ -133,11 +137,11 @@ final class ReturnedValues {
         };
     }
 
-    private static Health ofProgram(JsonNode result) {
+    private static Health ofProgram(JsonNode result, CallHistory calls) {
         if (result.path("ok").asBoolean()) {
             return Health.healthy();
         }
-        String reason = "the program of quickCheck " + CallHistory.ending(result);
+        String reason = "the program of quickCheck " + CallHistory.ending(result) + calls.timeoutHint();
         return result.path("timedOut").asBoolean(false)
                         || ChildResult.isCrash(result.path("exitCode").asInt(0))
                 ? Health.unanswered(reason)

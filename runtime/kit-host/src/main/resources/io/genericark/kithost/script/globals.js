@@ -3,11 +3,14 @@
 (load, partsByName) => {
   const parts = {};
   const runtime = {
+    load,
     parts,
+    partsByName,
     part: (name) => (parts[name] ??= load(name)(runtime)),
     /** The calls to the kit-host. There are none while a kit is being loaded. */
     call: null,
     now: performance.now.bind(performance),
+    print: console.log,
     TextEncoder,
     TextDecoder,
     /** Adds what the kit-host reads of an error, without changing how the error prints or compares. */

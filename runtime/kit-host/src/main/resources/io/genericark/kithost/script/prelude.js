@@ -27,9 +27,10 @@
     return error.cause instanceof Error && !error.arkReport ? `${own}: ${error.cause.arkReport ?? error.cause.message}` : own;
   };
 
-  // JSON has {} for an error, and cannot write a BigInt or a cycle.
+  // JSON has {} for an error, a Map or a Response, and cannot write a BigInt or a cycle.
   const shown = (value) => {
     if (value instanceof Error) return errorText(value);
+    if (value?.[Symbol.toStringTag] && !value.toJSON) return runtime.part('inspect').inspect(value);
     try {
       return JSON.stringify(value, (_, each) => (each instanceof Error ? errorText(each) : each)) ?? String(value);
     } catch {

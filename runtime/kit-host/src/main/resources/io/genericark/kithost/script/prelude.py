@@ -12,7 +12,8 @@ import types
 
 TYPE_CHECKING = False  # importing typing would slow down the start of each context
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
+    from collections.abc import Awaitable, Callable, Coroutine, Iterable, Mapping
+    from datetime import timedelta
     from typing import Any
 
     Call = Callable[..., Any]  # calls a function of the kit-host by its name
@@ -20,14 +21,17 @@ if TYPE_CHECKING:
     Command = str | Iterable[object]
     FileName = str | os.PathLike[str]
     Texts = Mapping[str, str]
+    Time = float | str | timedelta  # a number is in milliseconds
 
 MARGIN = 100  # milliseconds before the action times out, so that the kit's own message is reported
+LIKELY_MILLISECONDS = 100  # a smaller timeout was probably meant as seconds
 VARIABLE_ARGUMENTS = 0x04  # the flag of a code object for *args
 LIKE_PROGRAMS = ("restore", "remove", "recover", "quickCheck", "deepCheck", "prepareMove")  # sys.exit(0) is their success
 KINDS = ("TRANSIENT", "INDETERMINATE", "DENIED", "BROKEN", "NOT_STARTED")
 FAILURES = {"builtins.ConnectionRefusedError", "builtins.ProcessLookupError", "urllib.error.HTTPError",
             "requests.exceptions.HTTPError", "subprocess.CalledProcessError"}
-SILENCES = {"builtins.TimeoutError", "builtins.ConnectionResetError", "socket.timeout", "subprocess.TimeoutExpired"}
+SILENCES = {"builtins.TimeoutError", "builtins.ConnectionResetError", "socket.timeout", "subprocess.TimeoutExpired",
+            "asyncio.exceptions.TimeoutError"}
 
 
 class KitError(Exception):
@@ -59,6 +63,95 @@ def snake(name: str) -> str:
 
 def command(argv: Command) -> str | list[str]:
     return argv if isinstance(argv, str) else [str(word) for word in argv]
+
+
+def with_unit(time: Any) -> Any:
+    """A timedelta as the text that the kit-host reads; any other value as it is."""
+    return "{}ms".format(max(0, round(time.total_seconds() * 1000))) if hasattr(time, "total_seconds") else time
+
+
+def with_units(value: object) -> Any:
+    """A description whose times are texts."""
+    return {name: with_units(each) for name, each in value.items()} if isinstance(value, dict) else with_unit(value)
+
+
+def is_awaitable(value: object) -> bool:
+    return hasattr(type(value), "__await__")
+
+
+def running_asyncio() -> Any:
+    """The module asyncio if its loop runs in this thread. Importing it is slow, so only a kit does that."""
+    asyncio: Any = sys.modules.get("asyncio")
+    return asyncio if asyncio and asyncio._get_running_loop() else None
+
+
+class Wait:
+    """One call of ctx.wait_until."""
+
+    def __init__(self, call: Call, timeout: Time | None, interval: Time, what: str) -> None:
+        self._call = call
+        self._what = what
+        self._timeout = timeout
+        self._interval = self._millis(interval)
+        self._began = call("timeLeft")
+        self._limit = self._began - MARGIN if timeout is None else min(self._millis(timeout), self._began - MARGIN)
+
+    def _millis(self, time: Time) -> Any:
+        return time if isinstance(time, (int, float)) else self._call("millis", delay=with_unit(time))
+
+    def _left(self) -> Any:
+        return self._limit - (self._began - self._call("timeLeft"))
+
+    def _pause_after(self, last: object) -> Any:
+        """How long to wait before the next attempt. Raises the wait's error if there is to be none."""
+        if isinstance(last, Exception) and kind(last) == "DENIED":
+            raise last  # retrying does not help
+        left = self._left()
+        if left > 0:
+            return min(self._interval, left)
+        limit = "{} ms".format(self._limit)
+        if isinstance(self._timeout, (int, float)) and 0 < self._timeout < LIKELY_MILLISECONDS:
+            limit += " (a timeout of {0} means {0} milliseconds; for seconds, write '{0}s')".format(self._timeout)
+        seen = message(last) if isinstance(last, Exception) else safe(repr, last)
+        raise KitError("INDETERMINATE", "{}: not true within {}; last result: {}".format(self._what, limit, seen), health(last))
+
+    def until(self, fn: Callable[[], Any], finish: Callable[[Awaitable[object]], object]) -> Any:
+        """`finish` gets the rest of the wait if the function turns out to be async."""
+        while True:
+            try:
+                last = fn()
+                if is_awaitable(last):
+                    break
+                if last:
+                    return last
+            except Exception as thrown:
+                last = thrown
+            self._call("sleep", millis=self._pause_after(last))
+        return finish(self._awaiting(fn, [last]))
+
+    async def _awaiting(self, fn: Callable[[], Any], begun: list[Any]) -> Any:
+        asyncio = running_asyncio()
+        last: Any = KitError("INDETERMINATE", "none, because the function has not returned", "unanswered")
+        while True:
+            try:
+                attempt = begun.pop() if begun else fn()
+                if is_awaitable(attempt) and asyncio:
+                    task = asyncio.ensure_future(attempt)
+                    done, _ = await asyncio.wait([task], timeout=max(0, self._left()) / 1000)
+                    if done:
+                        last = task.result()
+                    task.cancel()
+                else:
+                    last = await attempt if is_awaitable(attempt) else attempt
+                if last and not isinstance(last, Exception):
+                    return last
+            except Exception as thrown:
+                last = thrown
+            pause = self._pause_after(last)
+            if asyncio:
+                await asyncio.sleep(pause / 1000)
+            else:
+                self._call("sleep", millis=pause)
 
 
 class State:
@@ -111,7 +204,7 @@ class Log:
         self._call = call
 
     def _write(self, level: str, words: Iterable[object]) -> None:
-        self._call("log", level=level, text=" ".join(str(word) for word in words))
+        self._call("log", level=level, text=" ".join(message(word) if isinstance(word, Exception) else str(word) for word in words))
 
     def info(self, *words: object) -> None:
         self._write("INFO", words)
@@ -128,7 +221,7 @@ class Context:
 
     KitError = KitError
 
-    def __init__(self, host: Host, facts: str) -> None:
+    def __init__(self, host: Host, facts: str, finish: Callable[[Awaitable[object]], object]) -> None:
         def call(function: str, /, **arguments: object) -> Any:
             given = {key: value for key, value in arguments.items() if value is not None}
             answer = json.loads(str(host(function, json.dumps(given))))
@@ -149,6 +242,7 @@ class Context:
         own["state"] = State(call)
         own["aws"] = Names(lambda service: Names(lambda operation: operation_of(call, service, operation)))
         own["_call"] = call
+        own["_finish"] = finish
 
     def __setattr__(self, name: str, value: object) -> None:
         raise AttributeError("ctx cannot be changed")
@@ -172,13 +266,13 @@ class Context:
     def warn(self, text: object) -> None:
         self._call("warn", message=str(text))
 
-    def exec(self, argv: Command, timeout: float | None = None, user: str | None = None, cwd: FileName | None = None, env: Texts | None = None,
+    def exec(self, argv: Command, timeout: Time | None = None, user: str | None = None, cwd: FileName | None = None, env: Texts | None = None,
              secret_env: Texts | None = None, input: str | None = None, shared: bool = False) -> Fields:
         return Fields(
             self._call(
                 "exec",
                 argv=command(argv),
-                timeout=timeout,
+                timeout=with_unit(timeout),
                 user=user,
                 cwd=None if cwd is None else str(cwd),
                 env=env,
@@ -210,37 +304,23 @@ class Context:
     def kill(self, pid: int, signal: str = "TERM") -> Any:
         return self._call("kill", pid=pid, signal=signal)
 
-    def tcp_connect(self, address: str, port: int, timeout: float = 1000) -> Any:
-        return self._call("tcpConnect", address=address, port=port, timeout=timeout)
+    def tcp_connect(self, address: str, port: int, timeout: Time = 1000) -> Any:
+        return self._call("tcpConnect", address=address, port=port, timeout=with_unit(timeout))
 
-    def http(self, url: str, method: str | None = None, headers: Texts | None = None, body: str | None = None, timeout: float | None = None) -> Fields:
-        return Fields(self._call("http", url=url, method=method, headers=headers, body=body, timeout=timeout))
+    def http(self, url: str, method: str | None = None, headers: Texts | None = None, body: str | None = None, timeout: Time | None = None,
+             ca: FileName | None = None) -> Fields:
+        trusted = None if ca is None else str(ca)
+        return Fields(self._call("http", url=url, method=method, headers=headers, body=body, timeout=with_unit(timeout), ca=trusted))
 
-    def dns(self, name: str, type: str | None = None, server: str | None = None, timeout: float | None = None) -> Any:
-        return self._call("dns", name=name, type=type, server=server, timeout=timeout)
+    def dns(self, name: str, type: str | None = None, server: str | None = None, timeout: Time | None = None) -> Any:
+        return self._call("dns", name=name, type=type, server=server, timeout=with_unit(timeout))
 
-    def sleep(self, millis: float) -> None:
-        self._call("sleep", millis=millis)
+    def sleep(self, millis: Time) -> None:
+        self._call("sleep", millis=with_unit(millis))
 
-    def wait_until(self, fn: Callable[[], object], timeout: float | None = None, interval: float = 100, what: str = "the condition") -> Any:
-        """Calls the function until it returns something true, and returns that."""
-        began = self.time_left()
-        limit = began - MARGIN if timeout is None else min(timeout, began - MARGIN)
-        while True:
-            try:
-                last = fn()
-                if last:
-                    return last
-            except Exception as thrown:
-                if kind(thrown) == "DENIED":
-                    raise  # retrying does not help
-                last = thrown
-            left = limit - (began - self.time_left())
-            if left <= 0:
-                seen = message(last) if isinstance(last, Exception) else safe(repr, last)
-                text = "{}: not true within {} ms; last result: {}".format(what, limit, seen)
-                raise KitError("INDETERMINATE", text, health(last))
-            self.sleep(min(interval, left))
+    def wait_until(self, fn: Callable[[], object], timeout: Time | None = None, interval: Time = 100, what: str = "the condition") -> Any:
+        """Calls the function until it returns something true, and returns that. If both it and the caller are async, await the result."""
+        return Wait(self._call, timeout, interval, what).until(fn, self._finish)
 
     def read_file(self, path: FileName) -> Any:
         return self._call("readFile", path=str(path))
@@ -265,6 +345,7 @@ class Kit:
         self._path = path
         self._root = root
         self._module: types.ModuleType | None = None
+        self._is_awaiting = False
         sys.dont_write_bytecode = True
         sys.path.append(root)
 
@@ -274,7 +355,7 @@ class Kit:
         def value() -> object:
             kit = getattr(self._load(), "kit", None)
             functions = [name for name in json.loads(names) if self._function(name)]
-            return {"functions": functions} if kit is None else {"kit": kit, "functions": functions}
+            return {"functions": functions} if kit is None else {"kit": with_units(kit), "functions": functions}
 
         return self._text(value)
 
@@ -285,19 +366,45 @@ class Kit:
             self._load()
             function = self._function(name)
             try:
-                answer = function(*[] if takes_nothing(function) else [Context(host, facts)])
+                answer = function(*[] if takes_nothing(function) else [Context(host, facts, self._finish)])
+                if is_awaitable(answer):
+                    answer = self._finish(answer)
             except SystemExit as ended:
                 if ended.code or name not in LIKE_PROGRAMS:
                     raise
                 return True
             if answer is None or isinstance(answer, bool):
                 return answer
-            if hasattr(answer, "__await__"):
-                answer.close()
-                raise KitError("BROKEN", name + " is async; use def, because ctx functions wait")
             return result(answer)
 
         return self._text(value)
+
+    def _finish(self, awaitable: Awaitable[object]) -> object:
+        """The result of an awaitable; inside async code the awaitable itself, which that code then awaits."""
+        if self._is_awaiting or running_asyncio():
+            return awaitable
+
+        async def main() -> object:
+            try:
+                return await awaitable
+            except Exception as thrown:
+                while type(thrown).__name__ == "ExceptionGroup":  # of a TaskGroup; its own message names no cause
+                    thrown = getattr(thrown, "exceptions")[0]
+                raise thrown
+
+        self._is_awaiting = True
+        try:
+            return self._run(main())
+        finally:
+            self._is_awaiting = False
+
+    def _run(self, coroutine: Coroutine[Any, Any, object]) -> object:
+        """Unlike asyncio.run, it waits for no thread that the kit has left: the process ends with its action."""
+        import asyncio
+
+        loop = asyncio.new_event_loop()
+        asyncio.set_event_loop(loop)
+        return loop.run_until_complete(coroutine)
 
     def _load(self) -> types.ModuleType:
         if self._module is None:
@@ -332,7 +439,9 @@ class Kit:
         else:
             place = line(*calls[0][1:]) if calls else "at an unknown line"
         stack = ["at {} ({}:{})".format(name, os.path.basename(file), number) for name, file, number in calls[:100]]
+        is_needless_await = isinstance(thrown, TypeError) and "await" in message(thrown)  # Python has no type for it
         return {
+            "next": "the calls of ctx return their results at once; write them without await" if is_needless_await else "",
             "kind": kind(thrown),
             "message": message(thrown),
             "place": place,

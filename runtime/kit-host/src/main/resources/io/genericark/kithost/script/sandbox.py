@@ -13,8 +13,9 @@ import sys
 
 TYPE_CHECKING = False  # importing typing would slow down the start of each context
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Callable, Coroutine, Iterable
     from types import FrameType, ModuleType
+    from typing import Any
 
     from prelude import Kit
 
@@ -113,6 +114,28 @@ class SandboxedKit(Kit):
             frame = frame.f_back
         return frame is not None
 
+    def _load(self) -> ModuleType:
+        is_new = self._module is None
+        module = super()._load()
+        if is_new and "asyncio" not in sys.modules:
+            with open(self._path, "rb") as file:
+                if b"import asyncio" in file.read():  # inside a function
+                    __import__("asyncio")
+        if is_new and "asyncio" in sys.modules:
+            use_loop_without_sockets(self._advice)
+        return module
+
+    def _run(self, coroutine: Coroutine[Any, Any, object]) -> object:
+        """Importing asyncio takes seconds here, and code that does not use it never suspends."""
+        if "asyncio" in sys.modules:
+            return sys.modules["asyncio"].run(coroutine)
+        try:
+            coroutine.send(None)
+        except StopIteration as returned:
+            return returned.value
+        coroutine.close()
+        raise RuntimeError("no event loop runs; import asyncio at the top of the kit's file")
+
     def _error(self, thrown: BaseException) -> dict[str, object]:
         error = super()._error(thrown)
         if isinstance(thrown, SandboxError):
@@ -122,6 +145,44 @@ class SandboxedKit(Kit):
         elif isinstance(thrown, AttributeError) and is_about_standard_module(thrown):
             error["next"] = "if only the sandbox lacks it, " + self._advice
         return error
+
+
+def use_loop_without_sockets(advice: str) -> None:
+    """Gives asyncio a loop for tasks and timers. Its usual loop needs a pair of sockets, and threads."""
+    import asyncio
+    import time
+
+    class Sleep:
+        """Stands in for the loop's selector."""
+
+        def select(self, timeout: float | None) -> list[object]:
+            if timeout is None:
+                raise RuntimeError("all tasks wait, and no timer is left that could wake one")
+            time.sleep(timeout)
+            return []
+
+    class Loop(asyncio.BaseEventLoop):
+        _selector = Sleep()
+
+        def _process_events(self, events: object) -> None:
+            pass
+
+        def _write_to_self(self) -> None:
+            pass
+
+        async def _make_subprocess_transport(self, *_: object, **__: object) -> None:
+            raise SandboxError("processes", "ctx.exec or ctx.spawn", advice)
+
+        def run_in_executor(self, executor: object, function: Callable[..., object], *arguments: object) -> Any:
+            """Runs the function at once, so that asyncio.to_thread works, one call after the other."""
+            future = self.create_future()
+            try:
+                future.set_result(function(*arguments))
+            except Exception as thrown:
+                future.set_exception(thrown)
+            return future
+
+    setattr(asyncio.get_event_loop_policy(), "_loop_factory", Loop)
 
 
 def is_about_standard_module(thrown: AttributeError) -> bool:

@@ -23,6 +23,7 @@ import io.genericark.shell.command.completion.ExtensionNames;
 import io.genericark.shell.command.completion.KitNames;
 import io.genericark.shell.command.completion.ParameterNames;
 import io.genericark.shell.command.completion.PolicyNames;
+import io.genericark.shell.command.completion.SettingNames;
 import io.genericark.shell.command.syntax.Durations;
 import io.genericark.shell.command.syntax.Extensions;
 import io.genericark.shell.command.syntax.PolicyHelp;
@@ -66,7 +67,7 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
     @Parameters(
             index = "1..*",
             paramLabel = "NAME=VALUE",
-            completionCandidates = ParameterNames.class,
+            completionCandidates = SettingNames.class,
             description = "parameters of its kit, or policies. NODE/NAME=VALUE: a parameter on that node only")
     private Map<String, String> parameters = new LinkedHashMap<>();
 

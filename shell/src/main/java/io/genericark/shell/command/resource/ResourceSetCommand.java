@@ -20,6 +20,7 @@ import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.ParameterNames;
 import io.genericark.shell.command.completion.PolicyNames;
+import io.genericark.shell.command.completion.SettingNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.command.syntax.PolicyHelp;
 import io.genericark.shell.command.syntax.ShownValues;
@@ -51,7 +52,7 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
 
     @Parameters(
             index = "1..*",
-            completionCandidates = ParameterNames.class,
+            completionCandidates = SettingNames.class,
             paramLabel = "NAME=VALUE",
             description = "parameters of its kit, or policies. NODE/NAME=VALUE: a parameter on that node only")
     private Map<String, String> parameters = new LinkedHashMap<>();

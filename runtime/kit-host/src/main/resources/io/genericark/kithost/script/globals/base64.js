@@ -1,0 +1,2 @@
+// atob and btoa.
+(runtime) => runtime.part('library').defined('atob', 'btoa');

@@ -1,0 +1,2 @@
+// structuredClone.
+(runtime) => runtime.part('library').defined('structured-clone');
