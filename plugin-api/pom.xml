@@ -116,6 +116,16 @@
               <oldVersion><file><path>${project.basedir}/baseline/plugin-api-0.5.0.jar</path></file></oldVersion>
             </configuration>
           </execution>
+          <execution>
+            <id>release-0.6.0</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>cmp</goal>
+            </goals>
+            <configuration>
+              <oldVersion><file><path>${project.basedir}/baseline/plugin-api-0.6.0.jar</path></file></oldVersion>
+            </configuration>
+          </execution>
         </executions>
         <configuration>
           <skip>${ark.lint.skip}</skip>

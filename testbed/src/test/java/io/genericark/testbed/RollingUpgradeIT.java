@@ -29,7 +29,8 @@ class RollingUpgradeIT {
     private static final String RELEASE_0_2_0 = "3deca429";
     private static final String RELEASE_0_3_0 = "1183d30a";
     private static final String RELEASE_0_4_0 = "d8bd0faf";
-    private static final String LAST_RELEASE = "f4c041d55";
+    private static final String RELEASE_0_5_0 = "f4c041d55";
+    private static final String LAST_RELEASE = "a22b6fef3";
 
     @TempDir
     private Path directory;
@@ -71,7 +72,7 @@ class RollingUpgradeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {RELEASE_0_3_0, RELEASE_0_4_0})
+    @ValueSource(strings = {RELEASE_0_3_0, RELEASE_0_4_0, RELEASE_0_5_0})
     void theServiceMovesOnceWhileAllNodesAreUpgradedFromAnEarlierRelease(String commit) throws Exception {
         upgradeFrom(commit);
     }
