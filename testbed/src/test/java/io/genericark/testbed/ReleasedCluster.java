@@ -123,6 +123,37 @@ final class ReleasedCluster implements AutoCloseable {
         return JsonMapper.shared().readTree(Files.readString(file("json/" + name + ".json")));
     }
 
+    /** Each node exports what the release exported, in today's spelling. */
+    void assertHasTheDefinition() throws IOException {
+        var exported = commands(Files.readString(file("export.ark")).replace("\nrestore ", "\nresource start "));
+        for (var node : nodes) {
+            eventually()
+                    .untilAsserted(() ->
+                            assertThat(commands(node.ark("cluster", "export"))).isEqualTo(exported));
+        }
+    }
+
+    /** One command a line, without comments. */
+    private static List<String> commands(String definition) {
+        return definition
+                .replaceAll(" *\\\\\n *", " ")
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
+    }
+
+    /** Every entry that the release listed is still listed, with the same value in each of its fields. */
+    void assertKeepsEntries(String command, String list) throws IOException {
+        var now = json(command + " --count 1000").at(list).valueStream().toList();
+        assertThat(releasedJson(command).at(list).valueStream().toList())
+                .isNotEmpty()
+                .allSatisfy(before -> assertThat(now).anyMatch(after -> hasFieldsOf(before, after)));
+    }
+
+    private static boolean hasFieldsOf(JsonNode before, JsonNode after) {
+        return before.propertyStream().allMatch(field -> field.getValue().equals(after.path(field.getKey())));
+    }
+
     /** @param commands by the name of the file, for those whose name is not the command with hyphens for spaces */
     void assertJsonKeepsItsFields(Map<String, String> commands) throws IOException {
         var missing = new ArrayList<String>();

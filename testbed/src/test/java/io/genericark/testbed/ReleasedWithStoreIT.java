@@ -13,7 +13,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 
 /**
  * What users of release 0.2.0 have goes on working: two state directories and a store, with history and audit; a file of commands, an
@@ -39,9 +38,9 @@ class ReleasedWithStoreIT {
             cluster.start();
 
             cluster.awaitInService("app", "memo", "kept");
-            assertHasTheDefinition(cluster);
-            assertKeepsEntries(cluster, "history", "/history/operations");
-            assertKeepsEntries(cluster, "audit", "/audit/requests");
+            cluster.assertHasTheDefinition();
+            cluster.assertKeepsEntries("history", "/history/operations");
+            cluster.assertKeepsEntries("audit", "/audit/requests");
             eventually()
                     .untilAsserted(() -> assertThat(cluster.json("quorum status")
                                     .at("/voting/reached")
@@ -68,7 +67,7 @@ class ReleasedWithStoreIT {
             cluster.first().arkFile(cluster.file("commands.ark"));
 
             cluster.awaitInService("app", "memo", "kept", "sign");
-            assertHasTheDefinition(cluster);
+            cluster.assertHasTheDefinition();
             assertThat(app(cluster)).isEqualTo("ISP on node-b");
         }
     }
@@ -94,7 +93,7 @@ class ReleasedWithStoreIT {
                             "cluster %s '%s' --yes\n".formatted(command, cluster.file(file))));
 
             cluster.awaitInService("app", "memo", "kept");
-            assertHasTheDefinition(cluster);
+            cluster.assertHasTheDefinition();
         }
     }
 
@@ -110,38 +109,6 @@ class ReleasedWithStoreIT {
     private static void startEmpty(ReleasedCluster cluster) throws IOException {
         cluster.start();
         cluster.awaitKits("hello", "keeper", "mark", "note");
-    }
-
-    /** Each node exports what the release exported, in today's spelling. */
-    private static void assertHasTheDefinition(ReleasedCluster cluster) throws IOException {
-        var exported =
-                commands(Files.readString(cluster.file("export.ark")).replace("\nrestore ", "\nresource start "));
-        for (var node : cluster.nodes()) {
-            eventually()
-                    .untilAsserted(() ->
-                            assertThat(commands(node.ark("cluster", "export"))).isEqualTo(exported));
-        }
-    }
-
-    /** One command a line, without comments. */
-    private static List<String> commands(String definition) {
-        return definition
-                .replaceAll(" *\\\\\n *", " ")
-                .lines()
-                .filter(line -> !line.startsWith("#"))
-                .toList();
-    }
-
-    /** Every entry that the release listed is still listed, with the same value in each of its fields. */
-    private static void assertKeepsEntries(ReleasedCluster cluster, String command, String list) throws IOException {
-        var now = cluster.json(command + " --count 1000").at(list).valueStream().toList();
-        assertThat(cluster.releasedJson(command).at(list).valueStream().toList())
-                .isNotEmpty()
-                .allSatisfy(before -> assertThat(now).anyMatch(after -> hasFieldsOf(before, after)));
-    }
-
-    private static boolean hasFieldsOf(JsonNode before, JsonNode after) {
-        return before.propertyStream().allMatch(field -> field.getValue().equals(after.path(field.getKey())));
     }
 
     private static String app(ReleasedCluster cluster) {
