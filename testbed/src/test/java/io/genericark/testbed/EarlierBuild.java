@@ -99,11 +99,13 @@ final class EarlierBuild {
         }
     }
 
-    /** The annotation processor that writes the builders of records, with its annotations. The distribution ships neither. */
-    private static String recordBuilderProcessor() {
+    /** The processor that writes the builders of records, and the annotations that only the compiler needs. The distribution ships none. */
+    private static String compileTimeLibraries() {
         return Stream.of(Objects.requireNonNull(System.getProperty("java.class.path"))
                         .split(":", -1))
-                .filter(jar -> jar.contains("/record-builder-") || jar.contains("/javapoet-"))
+                .filter(jar -> jar.contains("/record-builder-")
+                        || jar.contains("/javapoet-")
+                        || jar.contains("/error_prone_annotations-"))
                 .collect(Collectors.joining(":"));
     }
 
@@ -146,12 +148,12 @@ final class EarlierBuild {
                         "-J-XX:TieredStopAtLevel=1",
                         "-nowarn",
                         "-processorpath",
-                        recordBuilderProcessor(),
+                        compileTimeLibraries(),
                         "-parameters",
                         "-d",
                         classes.toString(),
                         "-cp",
-                        libraries + ":" + recordBuilderProcessor(),
+                        libraries + ":" + compileTimeLibraries(),
                         "@" + sources));
         if (!said.ok()) {
             throw new IOException(said.text());
