@@ -1,6 +1,7 @@
 package io.genericark.testbed;
 
 import io.genericark.demo.cluster.Installation;
+import io.genericark.kitclient.plugins.PluginApi;
 import io.genericark.shell.command.NodeCommandClient;
 import io.genericark.shell.interactive.LineRunner;
 import io.genericark.shell.session.Console;
@@ -29,9 +30,10 @@ record ArkBuild(Optional<String> classPath) {
     static final ArkBuild PRESENT = new ArkBuild(Optional.empty());
 
     /** The columns of {@code comparison/results.txt}. */
-    static final List<String> RELEASES = List.of("0.4.0", "0.5.0");
+    static final List<String> RELEASES = List.of("0.4.0", "0.5.0", "0.6.0");
 
-    private static final Map<String, String> COMMITS = Map.of("0.4.0", "d8bd0faf", "0.5.0", "f4c041d55");
+    private static final Map<String, String> COMMITS =
+            Map.of("0.4.0", "d8bd0faf", "0.5.0", "f4c041d55", "0.6.0", "a22b6fef3");
 
     /** @param errors what it has written to standard error */
     record Result(int exitCode, String output, String errors) {}
@@ -45,6 +47,14 @@ record ArkBuild(Optional<String> classPath) {
         }
         return new ArkBuild(Optional.of(
                 EarlierBuild.classPath(commit(version), Files.createDirectories(directory), EarlierBuild.LATER_SHELL)));
+    }
+
+    /** The last release before this build's version, which is raised only when the next release is made. */
+    static String previousRelease() {
+        return RELEASES.reversed().stream()
+                .filter(release -> !release.equals(PluginApi.VERSION))
+                .findFirst()
+                .orElseThrow();
     }
 
     static String commit(String release) {

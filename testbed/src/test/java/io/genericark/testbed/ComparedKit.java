@@ -87,6 +87,10 @@ record ComparedKit(String name, List<String> words, Map<String, String> files) {
         return words.contains("hook");
     }
 
+    boolean isHarmfulOnStandby() {
+        return words.contains("standby");
+    }
+
     boolean meets(KitEvent event) {
         return event != KitEvent.BROKEN_TARGET || words.contains(event.word());
     }

@@ -43,6 +43,7 @@ final class ComparisonCluster implements AutoCloseable {
             node.configureToo(SETTINGS);
             node.run(build.classPath());
             node.runInOwnSession();
+            node.runWithoutLoginVariables();
             lab.installScripts(node);
             ComparedKit.install(kits, lab, node);
         }

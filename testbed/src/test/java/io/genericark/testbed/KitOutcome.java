@@ -8,12 +8,14 @@ import java.util.stream.Stream;
 
 /**
  * How a {@link KitEvent} has ended for a service. The head of {@code comparison/results.txt} explains the words. Each enum goes from worse to
- * better; the place weighs most, then the data, then the outage.
+ * better; lost data weighs most, then the place, then the outage.
  */
 record KitOutcome(Place place, Data data, Outage outage) {
 
-    static final Comparator<KitOutcome> WORSE_FIRST = Comparator.comparing(KitOutcome::place)
+    static final Comparator<KitOutcome> WORSE_FIRST = Comparator.comparing(
+                    (KitOutcome outcome) -> outcome.place != Place.NOT_STARTED)
             .thenComparing(outcome -> outcome.data != Data.UNSAVED)
+            .thenComparing(KitOutcome::place)
             .thenComparing(KitOutcome::outage);
 
     static final KitOutcome NOT_STARTED = new KitOutcome(Place.NOT_STARTED, Data.NONE, Outage.UNTIL_AN_OPERATOR_ACTS);
@@ -38,12 +40,14 @@ record KitOutcome(Place place, Data data, Outage outage) {
 
     enum Outage {
         UNTIL_AN_OPERATOR_ACTS,
+        AFTER_TWO_TIMEOUTS,
         AFTER_A_TIMEOUT,
         AT_ONCE
     }
 
+    /** Saved data makes up for a delay, but not for a worse place: a service that never stops loses no data either. */
     boolean isAtLeast(KitOutcome other) {
-        return WORSE_FIRST.compare(this, other) >= 0;
+        return WORSE_FIRST.compare(this, other) >= 0 && place.compareTo(other.place) >= 0;
     }
 
     static KitOutcome parse(String text) {

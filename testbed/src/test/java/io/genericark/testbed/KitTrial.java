@@ -28,6 +28,9 @@ import java.util.stream.Stream;
 final class KitTrial {
     static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
+    /** Two of the intervals at which a standby of the {@link ComparisonCluster} checks. */
+    private static final Duration STANDBY_CHECKS = Duration.ofSeconds(30);
+
     /** A service that does not depend on any kit's flaw, and that only node-a can run. */
     private static final String SENTINEL = "sentinel";
 
@@ -94,6 +97,10 @@ final class KitTrial {
         var observed = watch(services, START);
         for (var service : services) {
             cluster.ark("resource start " + service.tag() + " --on node-a --no-wait");
+        }
+        if (kits.stream().anyMatch(ComparedKit::isHarmfulOnStandby)) {
+            await(observed, plan.window(START));
+            Thread.sleep(STANDBY_CHECKS); // nothing shows that a standby has not called the check
         }
         await(observed, plan.window(START)).forEach((service, seen) -> {
             cells.merge(cell(service, START), seen, (one, other) -> other.outcome.isAtLeast(one.outcome) ? one : other);

@@ -76,11 +76,13 @@ final class ObservedService {
 
     KitOutcome outcome(StatusDocument status) {
         var place = place(status);
-        if (place != Place.ONE_NODE) {
-            return new KitOutcome(place, Data.NONE, Outage.UNTIL_AN_OPERATOR_ACTS);
-        }
-        var hasWaited = longestOutage.compareTo(timeout.multipliedBy(3).dividedBy(4)) >= 0;
-        return new KitOutcome(place, data(), hasWaited ? Outage.AFTER_A_TIMEOUT : Outage.AT_ONCE);
+        return new KitOutcome(place, data(), place == Place.ONE_NODE ? outage() : Outage.UNTIL_AN_OPERATOR_ACTS);
+    }
+
+    /** Three quarters of a timeout count as a whole one, because the status shows an outage late. */
+    private Outage outage() {
+        var timeouts = longestOutage.plus(timeout.dividedBy(4)).dividedBy(timeout);
+        return timeouts == 0 ? Outage.AT_ONCE : timeouts == 1 ? Outage.AFTER_A_TIMEOUT : Outage.AFTER_TWO_TIMEOUTS;
     }
 
     private Place place(StatusDocument status) {

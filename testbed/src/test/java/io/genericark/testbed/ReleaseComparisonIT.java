@@ -35,7 +35,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No kit, command or definition file does worse with this build than with the better of the releases. The resources in {@code comparison} have
+ * No kit, command or definition file does worse with this build than with the best of the releases. The resources in {@code comparison} have
  * the cells; {@code results.txt} there explains the results, and the properties of this test.
  */
 @Tag("long")
@@ -70,7 +70,8 @@ class ReleaseComparisonIT {
     @TestFactory
     @Tag("safety")
     List<DynamicTest> theMainKitsAndTheCommands() throws Exception {
-        var results = ReleaseResults.read();
+        // This run kills the node right after the start, and 0.6.0 did better at its return only where that was later.
+        var results = ReleaseResults.read().upTo("0.5.0");
         var kits = selectedKits().stream().filter(ComparedKit::isMain).toList();
         try (var cluster = new ComparisonCluster(root, ArkBuild.PRESENT, kits)) {
             cluster.start();
@@ -98,17 +99,26 @@ class ReleaseComparisonIT {
 
     @TestFactory
     List<DynamicTest> afterAnUpgradeFrom040(@TempDir Path build) throws Exception {
-        return afterAnUpgradeFrom("0.4.0", build);
+        return afterAnUpgradeFrom("0.4.0", "0.5.0", build);
     }
 
     @TestFactory
     List<DynamicTest> afterAnUpgradeFrom050(@TempDir Path build) throws Exception {
-        return afterAnUpgradeFrom("0.5.0", build);
+        return afterAnUpgradeFrom("0.5.0", "0.5.0", build);
     }
 
-    /** The release starts the services, and this build meets the events before the upgrade is finished. */
-    private List<DynamicTest> afterAnUpgradeFrom(String release, Path build) throws Exception {
-        var results = ReleaseResults.read();
+    @TestFactory
+    List<DynamicTest> afterAnUpgradeFrom060(@TempDir Path build) throws Exception {
+        return afterAnUpgradeFrom("0.6.0", "0.6.0", build);
+    }
+
+    /**
+     * The release starts the services, and this build meets the events before the upgrade is finished.
+     *
+     * @param lastCompared later releases do better only with a format level that this cluster does not have yet
+     */
+    private List<DynamicTest> afterAnUpgradeFrom(String release, String lastCompared, Path build) throws Exception {
+        var results = ReleaseResults.read().upTo(lastCompared);
         var kits = selectedKits().stream()
                 .filter(kit -> KitOutcome.parse(results.of(release, ReleaseResults.cell(kit, START)))
                                 .place()
@@ -160,10 +170,10 @@ class ReleaseComparisonIT {
             try {
                 run(trial, ALL_ROUNDS);
             } finally {
-                trial.cells().forEach((cell, observation) -> {
-                    System.out.println(cell + " | " + observation.outcome() + " | " + observation.details());
-                    seen.put(cell, observation.outcome().toString());
-                });
+                print(trial.cells());
+                trial.cells()
+                        .forEach((cell, observation) ->
+                                seen.put(cell, observation.outcome().toString()));
             }
         } finally {
             ReleaseResults.record(release, seen);
@@ -222,7 +232,12 @@ class ReleaseComparisonIT {
         return trial.cells();
     }
 
+    private static void print(Map<String, KitTrial.Observation> cells) {
+        cells.forEach((cell, seen) -> System.out.println(cell + " | " + seen.outcome() + " | " + seen.details()));
+    }
+
     private static List<DynamicTest> compare(Map<String, KitTrial.Observation> cells, ReleaseResults results) {
+        print(cells);
         var tests = new ArrayList<DynamicTest>();
         cells.forEach((cell, seen) -> tests.add(dynamicTest(
                 cell,
@@ -237,7 +252,7 @@ class ReleaseComparisonIT {
     private record Recording() implements KitTrial.Plan {
         @Override
         public KitOutcome goal(String cell) {
-            return new KitOutcome(Place.ONE_NODE, Data.UNSAVED, Outage.AFTER_A_TIMEOUT);
+            return new KitOutcome(Place.ONE_NODE, Data.UNSAVED, Outage.AFTER_TWO_TIMEOUTS);
         }
 
         @Override

@@ -66,6 +66,13 @@ record ReleaseResults(Map<String, List<String>> recorded, Map<String, List<Strin
         return cells;
     }
 
+    /** A copy in which this release and those before it set the bar. */
+    ReleaseResults upTo(String release) {
+        var rows = new LinkedHashMap<String, List<String>>();
+        recorded.forEach((cell, row) -> rows.put(cell, row.subList(0, ArkBuild.RELEASES.indexOf(release) + 1)));
+        return new ReleaseResults(rows, corrections);
+    }
+
     String of(String release, String cell) {
         return ofReleases(cell).get(ArkBuild.RELEASES.indexOf(release));
     }
@@ -100,6 +107,7 @@ record ReleaseResults(Map<String, List<String>> recorded, Map<String, List<Strin
     String describe(String cell) {
         var correction = corrections.get(cell);
         return ArkBuild.RELEASES.stream()
+                .limit(ofReleases(cell).size())
                 .map(release -> release + ": " + of(release, cell))
                 .collect(Collectors.joining(
                         "; ", "", correction == null ? "" : "; corrected to: " + correction.getFirst()));

@@ -34,35 +34,48 @@ class ReleaseResultsTest {
             if (ReleaseResults.isCommand(cell)) {
                 assertThat(uncorrected.allowedExits(cell)).doesNotContain(row.getFirst());
             } else {
-                assertThat(results.required(cell).isAtLeast(uncorrected.required(cell)))
+                assertThat(results.required(cell))
                         .as(cell + " needs no correction")
-                        .isFalse();
+                        .isNotEqualTo(uncorrected.required(cell));
             }
         });
     }
 
     @Test
-    void twoCopiesAreWorseThanNoneAndLostDataIsWorseThanAnOutage() {
+    void lostDataIsWorseThanTwoCopiesAndThoseThanAnOutageAndThatThanADelay() {
         var outcomes = Stream.of(
                         "not started",
+                        "nowhere reported, unsaved",
+                        "one node, at once, unsaved",
                         "both unreported",
                         "both noted",
                         "both reported",
                         "nowhere unreported",
                         "nowhere reported",
                         "stuck",
-                        "one node, at once, unsaved",
+                        "one node, after two timeouts, saved",
                         "one node, after a timeout, saved",
                         "one node, at once, saved")
                 .map(KitOutcome::parse)
                 .toList();
 
+        assertThat(outcomes).isSortedAccordingTo(KitOutcome.WORSE_FIRST);
         for (var i = 1; i < outcomes.size(); i++) {
             assertThat(outcomes.get(i - 1).isAtLeast(outcomes.get(i)))
                     .as("%s", outcomes.get(i - 1))
                     .isFalse();
         }
         assertThatIllegalArgumentException().isThrownBy(() -> KitOutcome.parse("one node, at onec"));
+    }
+
+    @Test
+    void savedDataMakesUpForADelayButNotForAWorsePlace() {
+        var release = KitOutcome.parse("one node, at once, unsaved");
+
+        assertThat(KitOutcome.parse("one node, after a timeout, saved").isAtLeast(release))
+                .isTrue();
+        assertThat(KitOutcome.parse("stuck").isAtLeast(release)).isFalse();
+        assertThat(KitOutcome.parse("both reported").isAtLeast(release)).isFalse();
     }
 
     @Test
@@ -78,6 +91,7 @@ class ReleaseResultsTest {
 
         assertThat(results.required("earlier crash")).hasToString("one node, at once");
         assertThat(results.required("later crash")).hasToString("stuck");
+        assertThat(results.upTo("0.4.0").required("later crash")).hasToString("both unreported");
         assertThatIllegalStateException().isThrownBy(() -> results.required("new crash"));
         assertThat(results.allowedExits("$ refused later")).containsExactly("exit 0");
         assertThat(results.allowedExits("$ always refused")).containsExactly("exit 1", "exit 5");

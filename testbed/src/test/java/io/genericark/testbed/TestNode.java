@@ -52,6 +52,7 @@ final class TestNode {
     private @Nullable Process process;
     private boolean isKilled;
     private boolean hasOwnSession;
+    private boolean hasLoginVariables = true;
 
     TestNode(NodeId id, String cluster, Path home) {
         this.id = id;
@@ -120,6 +121,11 @@ final class TestNode {
         build = classPath;
     }
 
+    /** From its next start on, it lacks {@code HOME} and the user's name, as a system service does. */
+    void runWithoutLoginVariables() {
+        hasLoginVariables = false;
+    }
+
     /** From its next start on, the node has the shipped script kits, as when it is installed, and runs as the arguments of this command. */
     void installIn(List<String> command) {
         machine = List.copyOf(command);
@@ -186,6 +192,9 @@ final class TestNode {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()));
         builder.environment().put("TMPDIR", home.toString()); // deleted after the tests
         ChildEnvironment.clean(builder).putAll(awsVariables);
+        if (!hasLoginVariables) {
+            builder.environment().keySet().removeAll(List.of("HOME", "USER", "LOGNAME"));
+        }
         builder.environment().putAll(variables);
         process = builder.start();
     }

@@ -79,7 +79,7 @@ class WeekIT {
     @Test
     @Order(1)
     void theUpgradeInterruptsNothing() throws Exception {
-        assertThat(versions()).containsOnly(ArkBuild.RELEASES.getLast());
+        assertThat(versions()).containsOnly(ArkBuild.previousRelease());
 
         steps.upgrade();
 
