@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ci")
 class FetchAndTimersTest {
     private static final long AMPLE_MILLIS = 60_000;
-    private static final String SECRET = "correct horse battery staple";
+    private static final String SECRET = "correct horse/battery staple";
 
     private Path directory;
     private HostUnderTest host;
@@ -249,6 +249,22 @@ class FetchAndTimersTest {
                 """.formatted(SECRET), AMPLE_MILLIS);
 
         assertThat(finished.warning()).as(finished.reason()).isEqualTo("true");
+    }
+
+    @Test
+    void theTraceShowsRequestsAndTimersWithoutSecrets() {
+        String code = """
+                ctx.exec(['true'], { secretEnv: { PASSWORD: 'db' } });
+                await (await fetch('%s/?key=%s')).text();
+                await new Promise((resolve) => setTimeout(resolve, 3));
+                """.formatted(server.url(), SECRET);
+
+        host.trace("trusted", RESTORE, "traced", Map.of("code", code));
+
+        assertThat(host.lastLinesOf("traced"))
+                .containsSubsequence(
+                        "fetch(GET " + server.url() + "/?key=***) = status 200", "= body hello", "setTimeout(3) fired")
+                .doesNotContain("battery");
     }
 
     @Test

@@ -186,6 +186,14 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
         return actionId;
     }
 
+    /** Runs an action as {@code ark kit run} does, with its calls in the log. */
+    FromHost.Finished trace(String kit, KitAction action, String tag, Map<String, String> parameters) {
+        long actionId = ids.incrementAndGet();
+        answers.put(actionId, new CompletableFuture<>());
+        client.start(new ActionRequest(actionId, tag, "", kit, action, parameters, 1, 7, 60_000).withTrace());
+        return answer(actionId);
+    }
+
     FromHost.Finished answer(long actionId) {
         CompletableFuture<FromHost.Finished> answer = answers.getOrDefault(actionId, new CompletableFuture<>());
         return unlessDead(answer);

@@ -34,7 +34,10 @@ class InstallationTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"core-1 auth-2", "shell-1 xz-25 bcpkix-jdk18on-1 icu4j-25 js-25 python-25 regex-25 truffle-25"})
+            strings = {
+                "core-1 auth-2",
+                "shell-1 xz-25 bcpkix-jdk18on-1 core-js-pure-3 icu4j-25 js-25 python-25 regex-25 truffle-25"
+            })
     @Tag("ci")
     void theShellHasAllJarsInTheOrderOfItsArchive(String inOrder, @TempDir Path home) throws Exception {
         var names = inOrder.split(" ", -1);

@@ -52,7 +52,7 @@ final class FetchExchange {
     /** @param freeBytes what is left of {@link #MAX_BODY_BYTES} */
     FetchExchange(FetchRequest request, Semaphore freeBytes) {
         this.request = request;
-        this.errors = new HttpErrors(request.method(), request.uri().toString());
+        this.errors = new HttpErrors(request.method(), request.url());
         this.freeBytes = freeBytes;
     }
 

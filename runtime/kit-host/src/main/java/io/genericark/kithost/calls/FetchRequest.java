@@ -15,10 +15,11 @@ import tools.jackson.databind.JsonNode;
 /**
  * A request of {@code fetch}, and how the Fetch standard changes it after a redirect. Pure.
  *
+ * @param url as the script wrote it, for messages: a secret in it could not be masked once it is partly escaped
  * @param headers by name in lower case
  * @param body with one character for each byte
  */
-record FetchRequest(String method, URI uri, Map<String, String> headers, String body) {
+record FetchRequest(String method, String url, URI uri, Map<String, String> headers, String body) {
 
     /** The client writes these itself. */
     private static final Set<String> MANAGED = Set.of("host", "connection", "content-length");
@@ -39,8 +40,8 @@ record FetchRequest(String method, URI uri, Map<String, String> headers, String 
         Map<String, String> headers = Arguments.map(arguments, "headers");
         headers.keySet().removeAll(MANAGED);
         headers.putIfAbsent("accept", "*/*");
-        return new FetchRequest(
-                Arguments.text(arguments, "method"), absolute(uri(Arguments.text(arguments, "url"))), headers, body);
+        String url = Arguments.text(arguments, "url");
+        return new FetchRequest(Arguments.text(arguments, "method"), url, absolute(uri(url), url), headers, body);
     }
 
     HttpRequest build() {
@@ -59,7 +60,8 @@ record FetchRequest(String method, URI uri, Map<String, String> headers, String 
         URI target = absolute(
                 location.startsWith("?") // URI.resolve would drop the last segment of the path
                         ? uri(uri.toString().replaceFirst("\\?.*", "") + location)
-                        : uri.resolve(reference));
+                        : uri.resolve(reference),
+                location);
         boolean becomesGet = status == 303 ? !method.equals("HEAD") : status < 303 && method.equals("POST");
         Map<String, String> kept = new LinkedHashMap<>(headers);
         if (becomesGet) {
@@ -69,7 +71,7 @@ record FetchRequest(String method, URI uri, Map<String, String> headers, String 
                 || !uri.getRawAuthority().equalsIgnoreCase(target.getRawAuthority())) {
             kept.keySet().removeAll(CREDENTIALS);
         }
-        return new FetchRequest(becomesGet ? "GET" : method, target, kept, becomesGet ? "" : body);
+        return new FetchRequest(becomesGet ? "GET" : method, location, target, kept, becomesGet ? "" : body);
     }
 
     private static URI uri(String url) {
@@ -88,16 +90,16 @@ record FetchRequest(String method, URI uri, Map<String, String> headers, String 
         }
     }
 
-    private static URI absolute(URI uri) {
+    private static URI absolute(URI uri, String url) {
         if (!"http".equalsIgnoreCase(uri.getScheme()) && !"https".equalsIgnoreCase(uri.getScheme())) {
-            throw new IllegalArgumentException("url '" + uri + "' must start with http:// or https://");
+            throw new IllegalArgumentException("url '" + url + "' must start with http:// or https://");
         }
         if (uri.getRawUserInfo() != null) {
             throw new IllegalArgumentException(
                     "a URL cannot have a user and a password. Next: send them in the header Authorization");
         }
         if (uri.getHost() == null) {
-            throw new IllegalArgumentException("url '" + uri + "' has no valid host name and port");
+            throw new IllegalArgumentException("url '" + url + "' has no valid host name and port");
         }
         return uri;
     }

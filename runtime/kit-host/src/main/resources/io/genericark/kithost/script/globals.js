@@ -2,6 +2,7 @@
 // only when a kit uses one of its names. A kit may define any of the names itself; the parts never read them back.
 (load, partsByName) => {
   const parts = {};
+  const [clock, output] = [performance, console]; // before a kit can replace them
   const runtime = {
     load,
     parts,
@@ -9,8 +10,8 @@
     part: (name) => (parts[name] ??= load(name)(runtime)),
     /** The calls to the kit-host. There are none while a kit is being loaded. */
     call: null,
-    now: performance.now.bind(performance),
-    print: console.log,
+    now: () => clock.now(),
+    print: (line) => output.log(line),
     TextEncoder,
     TextDecoder,
     /** Adds what the kit-host reads of an error, without changing how the error prints or compares. */

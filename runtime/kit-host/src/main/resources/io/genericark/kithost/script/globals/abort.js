@@ -39,7 +39,8 @@
       const signal = new AbortSignal(INTERNAL);
       // Created now, so that it has the kit's line.
       const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
-      runtime.explain(reason, { arkReport: `no answer within ${runtime.timeout(millis, delay)}`, health: 'unanswered' });
+      const silence = `no answer within ${runtime.timeout(millis, delay)}`;
+      runtime.explain(reason, { arkTimeout: silence, arkReport: silence, health: 'unanswered' });
       runtime.part('loop').schedule(() => abort(signal, reason), millis);
       return signal;
     }

@@ -30,9 +30,9 @@
         loop.requests.delete(id);
         call('fetch.cancel', { id });
         runtime.explain(reason, {
-          kind: writes ? 'INDETERMINATE' : 'TRANSIENT',
+          kind: writes ? 'INDETERMINATE' : (reason?.kind ?? 'TRANSIENT'),
           health: 'unanswered',
-          arkReport: `${what} failed: ${reason?.arkReport?.split(' failed: ').at(-1) ?? reason?.message}`,
+          arkReport: `${what} failed: ${reason?.arkTimeout ?? reason?.message}`,
         });
         reject(reason);
       };
