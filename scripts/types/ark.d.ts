@@ -12,6 +12,12 @@ declare namespace ark {
     version?: string;
     /** Permissions. A kit without this field may do everything except use secrets. */
     needs?: Need[];
+    /** What it runs: processes that ark supervises, something that another program keeps, or nothing on the node. */
+    type?: 'daemon' | 'managed' | 'external';
+    /** The signal that asks a daemon to stop; TERM by default. */
+    stopSignal?: 'TERM' | 'INT' | 'QUIT' | 'HUP' | 'USR1' | 'USR2' | 'WINCH' | 'KILL';
+    /** The user as whom the programs of a daemon run, with that user's groups and home directory. */
+    user?: string;
     /** Whether its checks ask AWS or another machine: a timeout or a refused connection is then unknown. */
     remote?: boolean;
     /** True if quickCheck notices a stopped service, so that it confirms each remove. False if it may stay healthy, as for a route. */
@@ -59,7 +65,7 @@ declare namespace ark {
     | boolean
     | HttpAnswer
     | Response
-    | { health: 'healthy' | 'drifted' | 'failed' | 'unanswered' | 'unknown'; reason?: string; warning?: string };
+    | { health: 'healthy' | 'drifted' | 'failed' | 'stopped' | 'unanswered' | 'unknown'; reason?: string; warning?: string };
 
   /** What nodeCheck returns. `by` is a time with its zone, such as 2027-01-31T02:00:00Z. */
   type NodeVerdict =
@@ -272,7 +278,8 @@ declare namespace ark {
   interface Module {
     kit?: Kit;
     restore(ctx: Context): unknown;
-    remove(ctx: Context): unknown;
+    /** Optional for the types daemon and external. */
+    remove?(ctx: Context): unknown;
     quickCheck?(ctx: Context): Health | Promise<Health>;
     recover?(ctx: Context): unknown;
     deepCheck?(ctx: Context): Health | Promise<Health>;

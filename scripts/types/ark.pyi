@@ -37,6 +37,9 @@ class Kit(TypedDict, total=False):
     version: str
     needs: List[Need]
     python: Literal["system"]
+    type: Literal["daemon", "managed", "external"]
+    stopSignal: Literal["TERM", "INT", "QUIT", "HUP", "USR1", "USR2", "WINCH", "KILL"]
+    user: str
     remote: bool
     checkAfterRemove: bool
     releaseStep: Literal['none']

@@ -133,6 +133,8 @@ public final class FormatLevels {
             new NewProperty(8, Command.Report.class, "tracking", Tracking.UNKNOWN),
             new NewProperty(8, LastOwner.class, "tracking", Tracking.UNKNOWN),
             new NewProperty(9, Tracking.class, "hasNothingToRelease", false),
+            new NewProperty(10, Tracking.class, "type", Tracking.Type.UNDECLARED),
+            new NewProperty(10, Tracking.class, "lacksOwnHome", false),
             new NewProperty(8, UnreleasedResource.class, "startedWith", null),
             new NewProperty(5, ClusterStore.class, "address", null),
             new NewProperty(5, Reconfiguration.class, "store", null));

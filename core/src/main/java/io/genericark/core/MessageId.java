@@ -303,6 +303,9 @@ public enum MessageId {
     ONLY_KIT_CAN_STOP(3117, "only its kit can stop {}"),
     HEALTHY_WITHOUT_PROCESSES(3118, "{} is healthy on {} without the processes that ark started"),
     RUNS_ON_FORMER_OWNER(3119, "{} may still run on its former owner {}"),
+    CHECK_PASSES_ON_STANDBY(3120, "the check of {} has failed on a standby, and then passed there"),
+    TYPE_UNDECLARED(3121, "the kit of {} does not declare its type"),
+    RUNS_WITHOUT_OWN_HOME(3122, "{} runs as another user, without that user's HOME"),
 
     // Fencing
     FENCING_AFTER_TAKEOVER(3201, "lost nodes are shut down with {} after other nodes have taken over"),

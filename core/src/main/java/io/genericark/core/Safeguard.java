@@ -90,6 +90,8 @@ public enum Safeguard {
     FAILED_REMOVE_IS_RELEASED,
     /** A check that failed before a remove does not show that the remove has worked. */
     SICK_IS_NOT_STOPPED,
+    /** Only a check that answers <i>stopped</i> excuses a failed remove; one that fails may have found a sick service. */
+    FAILED_IS_NOT_STOPPED,
     /** A voter that has lost its disk has no vote until it was removed and has the log again. Enforced by the node, not by the core. */
     LOST_DISK_DOES_NOT_VOTE,
     /** A resource that a node could not release, and may still run, is started on no other node. */

@@ -11,8 +11,10 @@ import io.genericark.core.rules.candidates.Patience;
 import io.genericark.core.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How the kits of a scenario behave: every action succeeds within 100 ms, unless the script says otherwise. */
@@ -46,15 +48,25 @@ final class Kits {
     private final List<Rule> rules = new ArrayList<>();
     private final Map<Tag, Tracking> observed = new TreeMap<>();
 
-    /** {@code observed TAG PROCESSES [steps] CHECK [ANSWER]}: what every kit-host reports from now on. */
+    /** {@code observed TAG [TYPE] PROCESSES [steps] CHECK [ANSWER [without-home]]}: what every kit-host reports from now on. */
     void observe(Words w) {
+        var tag = CommandText.tag(w);
+        var type = Stream.of(Tracking.Type.DAEMON, Tracking.Type.MANAGED, Tracking.Type.EXTERNAL)
+                .filter(each -> w.takes(each.name().toLowerCase(Locale.ROOT)))
+                .findFirst()
+                .orElse(Tracking.Type.UNDECLARED);
         observed.put(
-                CommandText.tag(w),
+                tag,
                 new Tracking(
-                        w.constant(Tracking.Processes.class, w.next().replace('-', '_')),
-                        w.takes("steps"),
-                        w.constant(Tracking.Check.class, w.next().replace('-', '_')),
-                        w.constant(Tracking.Answer.class, w.nextOr("not_asked"))));
+                                w.constant(Tracking.Processes.class, w.next().replace('-', '_')),
+                                w.takes("steps"),
+                                w.constant(Tracking.Check.class, w.next().replace('-', '_')),
+                                w.constant(Tracking.Answer.class, w.nextOr("not_asked")))
+                        .with()
+                        .type(type)
+                        .hasNothingToRelease(type == Tracking.Type.EXTERNAL)
+                        .lacksOwnHome(w.takes("without-home"))
+                        .build());
     }
 
     ActionResult observed(Tag tag, ActionResult result) {
@@ -63,10 +75,11 @@ final class Kits {
                 result.reason(),
                 result.warning(),
                 observed.getOrDefault(tag, Tracking.UNKNOWN),
-                result.gaveWay());
+                result.gaveWay(),
+                result.detail());
     }
 
-    /** {@code kit TAG ACTION RESULT ["reason"] [takes 2s] [times 3] [on NODE]}. */
+    /** {@code kit TAG ACTION RESULT ["reason"] [as DETAIL] [takes 2s] [times 3] [on NODE]}. */
     void learn(Words w) {
         var tag = CommandText.tag(w);
         var action = w.takes("probe") ? Action.PROBE : CommandText.action(w);
@@ -82,6 +95,10 @@ final class Kits {
         var result = ActionResult.of(outcome, end == End.ANSWERS ? reason(w, outcome) : "no answer in time");
         if (word.equals("warns")) {
             result = new ActionResult(Outcome.OK, "", w.next());
+        }
+        if (w.takes("as")) {
+            var detail = w.constant(ActionResult.Detail.class, w.next().replace('-', '_'));
+            result = new ActionResult(outcome, result.reason(), "", Tracking.UNKNOWN, ActionResult.GaveWay.NO, detail);
         }
         var millis = w.takes("takes") ? w.nextMillis() : Conduct.FINE.millis();
         var times = w.takes("times") ? Integer.parseInt(w.next()) : Integer.MAX_VALUE;

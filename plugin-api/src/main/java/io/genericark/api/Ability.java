@@ -112,7 +112,27 @@ public enum Ability {
      *
      * @since 0.6.0
      */
-    COMPARED_FILES;
+    COMPARED_FILES,
+    /**
+     * The processes that {@code restore} leaves are the service, and the runtime supervises them: {@link DaemonKit}.
+     *
+     * @since 0.7.0
+     */
+    DAEMON,
+    /**
+     * Something else on this node keeps the service, as with a unit, a container, a mount or an address. {@code restore} registers a
+     * {@linkplain KitContext#letGo release step}. The check confirms each stop, and may answer {@link Health.Stopped}. No action belongs to this.
+     *
+     * @since 0.7.0
+     */
+    MANAGED,
+    /**
+     * Nothing on this node has to end, as with a route, a record or a notification. A stop does not call the check, and a failed
+     * {@code remove} does not keep the service from moving. No action belongs to this.
+     *
+     * @since 0.7.0
+     */
+    EXTERNAL;
 
     /**
      * Adds what a kit declares about itself to the abilities of its interfaces.
@@ -175,6 +195,9 @@ public enum Ability {
         }
         if (kit instanceof ComparedFiles) {
             found.add(COMPARED_FILES);
+        }
+        if (kit instanceof DaemonKit) {
+            found.add(DAEMON);
         }
         return Set.copyOf(found);
     }

@@ -28,6 +28,15 @@ public sealed interface Health {
     record Failed(String reason) implements Health {}
 
     /**
+     * Nothing of the resource runs on this node. Where it should be in service, this counts like {@link Failed}. But a failed service may
+     * still act, so only this answer shows that a {@link Ability#MANAGED} resource has stopped although its {@code remove} has failed.
+     *
+     * @param reason what was seen, in one line
+     * @since 0.7.0
+     */
+    record Stopped(String reason) implements Health {}
+
+    /**
      * The check could not tell whether the resource is in service. Shown, logged and counted; never causes a failover by itself.
      *
      * @param reason why not, in one line
@@ -80,6 +89,17 @@ public sealed interface Health {
      */
     static Health failed(String reason) {
         return new Failed(reason);
+    }
+
+    /**
+     * Nothing of the resource runs on this node.
+     *
+     * @param reason what was seen, in one line
+     * @return stopped
+     * @since 0.7.0
+     */
+    static Health stopped(String reason) {
+        return new Stopped(reason);
     }
 
     /**

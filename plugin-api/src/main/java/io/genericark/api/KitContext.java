@@ -1,5 +1,6 @@
 package io.genericark.api;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -181,6 +182,33 @@ public interface KitContext {
         ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(command));
         builder.environment().put("ARK_TAG", tag());
         return builder;
+    }
+
+    /**
+     * Checks the gate, and starts a program that belongs to this resource and keeps running. The output of a {@link DaemonKit}'s program
+     * goes to the resource's log. Use {@link #processBuilder} to set its directory or variables.
+     *
+     * @param command the program and its arguments
+     * @return its process id
+     * @throws KitException if the gate is closed, or the program cannot be started
+     * @since 0.7.0
+     */
+    default long spawn(List<String> command) throws KitException {
+        gate().check();
+        try {
+            return processBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .pid();
+        } catch (IOException e) {
+            throw new KitException(
+                    KitException.Kind.DENIED,
+                    "cannot start " + command.getFirst(),
+                    String.valueOf(e.getMessage()),
+                    "install it, or correct its path",
+                    e);
+        }
     }
 
     /**

@@ -42,7 +42,7 @@ class FormerOwnerIT {
         kit("declared", "checkAfterRemove = true", "declared.$ARK_NODE", "");
         kit("plain", "", "plain.$ARK_NODE", "");
         kit("released", "", "released.$ARK_NODE", "");
-        kit("stubborn", "", "stubborn.$ARK_NODE", "exit 1; ");
+        kit("stubborn", "checkAfterRemove = true", "stubborn.$ARK_NODE", "exit 1; ");
         kit("record", "checkAfterRemove = true", "record", "");
         kit("alias", "checkAfterRemove = true", "alias", "");
         // like a check that connects through a record, it fails while the record leads to the killed node
@@ -75,7 +75,7 @@ class FormerOwnerIT {
                             .state()
                             .node(B)
                             .localChecks()
-                            .containsAll(List.of(new Tag("declared"), new Tag("plain"), new Tag("stubborn"))));
+                            .containsAll(List.of(new Tag("declared"), new Tag("stubborn"))));
 
             cluster.node(A).kill();
             Files.createFile(directory.resolve("node-a.killed"));
@@ -87,9 +87,10 @@ class FormerOwnerIT {
 
             cluster.node(A).start();
             awaitAnswer(survivor, "status stubborn", "stubborn may still run on its former owner node-a");
-            eventually()
-                    .until(() -> Files.notExists(directory.resolve("declared.node-a"))
-                            && Files.notExists(directory.resolve("plain.node-a")));
+            eventually().until(() -> Files.notExists(directory.resolve("declared.node-a")));
+            // no standby has called its undeclared check, which may therefore see the new owner
+            awaitAnswer(survivor, "status plain", "plain may still run on its former owner node-a");
+            Files.delete(directory.resolve("plain.node-a"));
             Files.delete(directory.resolve("stubborn.node-a"));
             awaitAnswer(survivor, "status alias", "alias may still run on its former owner node-a");
             Files.writeString(directory.resolve("scripts/alias/kit.conf"), "releaseStep = none");

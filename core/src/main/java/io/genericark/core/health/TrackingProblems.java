@@ -11,9 +11,11 @@ import io.genericark.core.advice.Remedies;
 import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.StopContract;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
+import io.genericark.core.stop.StopContracts;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,11 +33,13 @@ public final class TrackingProblems {
         var owner = state.placementOf(tag).owner();
         return owner == null || !state.statusOf(tag, owner).state().inService()
                 ? Optional.empty()
-                : escaped(tag, owner, state.trackingOf(tag));
+                : escaped(resource, owner, state.trackingOf(tag));
     }
 
-    private static Optional<Problem> escaped(Tag tag, NodeId owner, Tracking tracking) {
-        if (!tracking.hasEscaped() || tracking.hasNothingToRelease()) {
+    private static Optional<Problem> escaped(Resource resource, NodeId owner, Tracking tracking) {
+        var tag = resource.tag();
+        var contract = StopContracts.of(resource, tracking);
+        if (!contract.hasEscaped() || !contract.mayOutlastNode()) {
             return Optional.empty();
         }
         return Optional.of(
@@ -70,18 +74,17 @@ public final class TrackingProblems {
 
     /** What the owner of a resource reports itself while the log cannot hold its observations. */
     public static Stream<Diagnostic> onOwner(Resource resource, NodeId owner, Tracking tracking) {
-        return Stream.concat(escaped(resource.tag(), owner, tracking).stream(), notes(resource, tracking))
+        return Stream.concat(escaped(resource, owner, tracking).stream(), notes(resource, tracking))
                 .map(Problem::diagnostic);
     }
 
     private static Stream<Problem> notes(Resource resource, Tracking tracking) {
+        var contract = StopContracts.of(resource, tracking);
         var isUntracked =
-                tracking.mayOutlastRelease() && !tracking.hasEscaped() && tracking.check() != Tracking.Check.REPLICATED;
+                contract.mayOutlastNode() && !contract.hasEscaped() && tracking.check() != Tracking.Check.REPLICATED;
         return Stream.concat(
                 isUntracked ? Stream.of(untracked(resource)) : Stream.empty(),
-                unproven(resource, tracking)
-                        .filter(_ -> !tracking.isDecided(resource.policy().checkAfterRemove()))
-                        .stream());
+                contract.isCheckDeclared() ? Stream.empty() : unproven(resource, tracking, contract).stream());
     }
 
     private static Problem untracked(Resource resource) {
@@ -97,13 +100,12 @@ public final class TrackingProblems {
                         resource.kit()));
     }
 
-    private static Optional<Problem> unproven(Resource resource, Tracking tracking) {
+    private static Optional<Problem> unproven(Resource resource, Tracking tracking, StopContract contract) {
         var tag = resource.tag();
         var what = Message.of(MessageId.CHECK_NOT_PROVEN, tag);
         return switch (tracking.whenStopped()) {
             case NOT_ASKED ->
-                tracking.mayOutlastRelease()
-                                && tracking.mayProbe(resource.policy().checkAfterRemove())
+                contract.mayOutlastNode() && contract.proof() != StopContract.Proof.NONE
                         ? Optional.of(note(
                                 "unproven ",
                                 resource,
@@ -135,6 +137,54 @@ public final class TrackingProblems {
                                 "make quickCheck fail while the service is stopped; ark kit test {} tries that",
                                 resource.kit())));
             case FAILED, UNANSWERED -> Optional.empty();
+        };
+    }
+
+    /** For {@code ark doctor}: the declaration that would end the guessing about each undeclared kit. A healthy status leaves these out. */
+    public static Stream<Problem> proposals(ClusterState state) {
+        return state.resources().values().stream()
+                .filter(resource -> !resource.kit().contains(":")) // its user cannot edit an agent's adapter
+                .flatMap(resource -> proposals(resource, state.trackingOf(resource.tag())))
+                .filter(_ -> state.has(Feature.KIT_TYPES));
+    }
+
+    private static Stream<Problem> proposals(Resource resource, Tracking tracking) {
+        if (!tracking.isKnown() || tracking.type() != Tracking.Type.UNDECLARED) {
+            return Stream.empty();
+        }
+        var type = note(
+                "undeclared ",
+                resource,
+                Message.of(MessageId.TYPE_UNDECLARED, resource.tag()),
+                Message.of("ark infers how to stop it from what it observes"),
+                declaration(resource, tracking));
+        if (!tracking.lacksOwnHome()) {
+            return Stream.of(type);
+        }
+        return Stream.of(
+                type,
+                note(
+                        "home ",
+                        resource,
+                        Message.of(MessageId.RUNS_WITHOUT_OWN_HOME, resource.tag()),
+                        Message.of("each start gives it the HOME of ark's user, where it may not find its files"),
+                        Message.of("set HOME in kit {}, or declare type = daemon and user", resource.kit())));
+    }
+
+    private static Message declaration(Resource resource, Tracking tracking) {
+        var kit = resource.kit();
+        if (tracking.hasNothingToRelease() && !tracking.hasReleaseSteps()) {
+            return Message.of("add type = external to the description of kit {}", kit);
+        }
+        return switch (StopContracts.of(resource, tracking).endedBy()) {
+            case PROCESSES ->
+                Message.of("if its processes are the service, add type = daemon to the description of kit {}", kit);
+            case RELEASE_STEPS, PROCESSES_AND_STEPS ->
+                Message.of("add type = managed to the description of kit {}", kit);
+            case UNKNOWN, NOTHING, ONLY_KIT, OUTLIVED, ESCAPED ->
+                Message.of(
+                        "add type = managed to the description of kit {}, or type = external if nothing on the node has to end",
+                        kit);
         };
     }
 

@@ -9,8 +9,13 @@ import io.genericark.core.resource.Tracking;
  * @param warning what the operator should know although the resource is in service
  * @param tracking what the kit-host has observed about the resource by the end of the action
  */
-public record ActionResult(Outcome outcome, String reason, String warning, Tracking tracking, GaveWay gaveWay) {
+public record ActionResult(
+        Outcome outcome, String reason, String warning, Tracking tracking, GaveWay gaveWay, Detail detail) {
     public static final ActionResult OK = new ActionResult(Outcome.OK, "", "");
+
+    public ActionResult(Outcome outcome, String reason, String warning, Tracking tracking, GaveWay gaveWay) {
+        this(outcome, reason, warning, tracking, gaveWay, Detail.NONE);
+    }
 
     public ActionResult(Outcome outcome, String reason, String warning, Tracking tracking) {
         this(outcome, reason, warning, tracking, GaveWay.NO);
@@ -22,6 +27,17 @@ public record ActionResult(Outcome outcome, String reason, String warning, Track
 
     public static ActionResult of(Outcome outcome, String reason) {
         return new ActionResult(outcome, reason, "");
+    }
+
+    /** What else is known about an action that has not succeeded. */
+    public enum Detail {
+        NONE,
+        /** The check has found the service stopped, and not just sick. */
+        STOPPED,
+        /** The remove of an undeclared kit has returned its failure instead of throwing it. */
+        RETURNED_FAILURE,
+        /** The recover has timed out, and the main processes that it found are still there. */
+        SAME_PROCESSES
     }
 
     /** Whether a restore with the outcome NOT_STARTED has only given way to another node. */

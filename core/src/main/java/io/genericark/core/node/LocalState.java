@@ -133,7 +133,7 @@ public sealed interface LocalState {
      * @param untilNanos until when a probe that does not find it stopped is repeated
      * @param before its state when this attempt began
      * @param reason why this attempt or the last one has failed; empty if none has
-     * @param warning of the remove
+     * @param warning of the remove; its failure while that is {@linkplain StopProgress.Remove#DOUBTFUL doubtful}
      */
     @RecordBuilder
     public record Stopping(
@@ -158,7 +158,12 @@ public sealed interface LocalState {
 
         /** Whether something shows that its kit has not stopped it. */
         public boolean hasFailed() {
-            return !reason.isEmpty() || progress.after() == StopProgress.Probe.HEALTHY;
+            return !failure().isEmpty() || progress.after() == StopProgress.Probe.HEALTHY;
+        }
+
+        /** The reason, or else the failure that the check has yet to judge. */
+        public String failure() {
+            return progress.remove() == StopProgress.Remove.DOUBTFUL ? warning : reason;
         }
     }
 

@@ -16,8 +16,10 @@ public record StopProgress(Probe before, Remove remove, Release release, Probe a
     public enum Probe {
         NOT_ASKED,
         HEALTHY,
-        /** The service has stopped, or is sick: a check cannot tell these apart. */
+        /** The service has stopped, or is sick. */
         FAILED,
+        /** The check has told them apart: the service has stopped. */
+        STOPPED,
         /** The check ran, and could not tell. */
         INCONCLUSIVE,
         /** The check did not run, or the kit-host did not answer. */
@@ -29,6 +31,10 @@ public record StopProgress(Probe before, Remove remove, Release release, Probe a
         PENDING,
         /** The remove has reported success, and no process of the resource is left. */
         SUCCEEDED,
+        /** It has failed, perhaps only because there was nothing to stop. The next probe says that. */
+        DOUBTFUL,
+        /** It has failed, and the check has then answered that the service is stopped. */
+        NEEDLESS,
         FAILED,
         /** It had succeeded, and has run once more, because a check that is not trusted did not confirm it. */
         REPEATED,
@@ -55,7 +61,11 @@ public record StopProgress(Probe before, Remove remove, Release release, Probe a
     }
 
     /** After a probe has found the service running, only one that finds it stopped changes that. */
-    public StopProgress probed(Probe seen) {
+    public StopProgress probed(Probe answer) {
+        if (remove == Remove.DOUBTFUL) {
+            return with(answer == Probe.STOPPED ? Remove.NEEDLESS : Remove.FAILED);
+        }
+        var seen = answer == Probe.STOPPED ? Probe.FAILED : answer;
         if (remove == Remove.PENDING) {
             return new StopProgress(seen, remove, release, after);
         }

@@ -165,6 +165,9 @@ public enum Feature {
 
     /** Nodes report the {@link KitTraits} that their kits declare. */
     KIT_TRAITS(10),
+
+    /** Nodes report the type that a kit declares. */
+    KIT_TYPES(10),
     ;
 
     private final int level;

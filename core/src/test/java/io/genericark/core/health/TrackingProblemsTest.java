@@ -21,7 +21,8 @@ class TrackingProblemsTest {
     void aResourceMayOutliveItsProcessesIfItHasNothingToRelease(
             Processes processes, boolean hasNothingToRelease, int problems) {
         var hook = Resource.of(new Tag("mail"), "notify", "mail", new TreeMap<>());
-        var tracking = new Tracking(processes, false, Check.DECLARED_OFF, Answer.NOT_ASKED, hasNothingToRelease);
+        var tracking = new Tracking(processes, false, Check.DECLARED_OFF, Answer.NOT_ASKED)
+                .withHasNothingToRelease(hasNothingToRelease);
 
         assertThat(TrackingProblems.onOwner(hook, new NodeId("node-a"), tracking))
                 .hasSize(problems);

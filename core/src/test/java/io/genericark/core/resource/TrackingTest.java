@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.core.resource.Tracking.Answer;
 import io.genericark.core.resource.Tracking.Check;
 import io.genericark.core.resource.Tracking.Processes;
+import io.genericark.core.stop.StopContracts;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,14 +30,17 @@ class TrackingTest {
             """)
     void aCheckIsTrustedIfThatIsDeclaredOrItHasNoticedAStop(
             CheckAfterRemove policy, Check check, Answer whenStopped, boolean isTrusted) {
-        assertThat(new Tracking(Processes.NONE, false, check, whenStopped).isCheckTrusted(policy))
+        assertThat(StopContracts.of(policy, new Tracking(Processes.NONE, false, check, whenStopped))
+                        .isCheckTrusted())
                 .isEqualTo(isTrusted);
     }
 
     @ParameterizedTest
     @CsvSource({"DECLARED_ON, FAILED, true", "DECLARED_ON, HEALTHY, false", "UNDECLARED, NOT_ASKED, false"})
     void aCheckThatWasHealthyWithoutAStartFindsNoLocalCopy(Check check, Answer whenStopped, boolean findsOne) {
-        assertThat(new Tracking(Processes.NONE, false, check, whenStopped).findsLocalCopy(CheckAfterRemove.AUTO))
+        assertThat(StopContracts.of(CheckAfterRemove.AUTO, new Tracking(Processes.NONE, false, check, whenStopped))
+                                .proof()
+                        == StopContract.Proof.LOCAL)
                 .isEqualTo(findsOne);
     }
 }

@@ -153,7 +153,10 @@ class LeftoversTest {
                 .executable("shop", "restore", restore + " & echo $! > pid; until [ -e up ]; do sleep 0.05; done")
                 .executable("shop", "remove", remove);
         assertThat(host.run("shop", RESTORE, "web", "", OWNED).outcome()).isEqualTo(Outcome.OK);
-        return host.run("shop", REMOVE, "web", "", OWNED, timeoutMillis);
+        var removed = host.run("shop", REMOVE, "web", "", OWNED, timeoutMillis);
+        return removed.outcome() == Outcome.NOT_LOADED // the node orders it again
+                ? host.run("shop", REMOVE, "web", "", OWNED, timeoutMillis)
+                : removed;
     }
 
     @ParameterizedTest
@@ -164,7 +167,7 @@ class LeftoversTest {
             su root -c ./server    | true
             """)
     void aServerThatTheRemoveHasNotReachedGetsSigtermInTimeToSave(String restore, String remove) {
-        var removed = removeInACluster(restore, remove, SAVING.formatted(""), 20_000);
+        var removed = removeInACluster(restore, remove, SAVING.formatted(""), 10_000);
 
         assertThat(directory.resolve("scripts/shop/saved")).exists();
         assertThat(removed.warning()).contains("ended it with SIGTERM");
@@ -176,6 +179,44 @@ class LeftoversTest {
 
         assertThat(directory.resolve("scripts/shop/saved")).exists();
         assertThat(removed.warning()).isEmpty();
+    }
+
+    /** It has no port, keeps its handler, and gives up its job at a second SIGTERM. */
+    private static final String WORKER = """
+            exec python3 -c '
+            import signal, sys, time
+            signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
+            try:
+                open("up", "w")
+                time.sleep(600)
+            finally:
+                time.sleep(%d)
+                open("saved", "w")'
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kill $(cat pid)                    | 60000 | OK
+            kill $(cat pid); sleep 0.5; exit 1 | 60000 | BROKEN
+            exit 1                             |  9000 | BROKEN
+            """)
+    void aWorkerSavesWhateverItsRemoveDoes(String remove, long timeoutMillis, Outcome outcome) {
+        requireProgram("python3", "python3");
+
+        var removed = removeInACluster("./server", remove, WORKER.formatted(3), timeoutMillis);
+
+        assertThat(directory.resolve("scripts/shop/saved")).exists();
+        assertThat(removed.outcome()).isEqualTo(outcome);
+    }
+
+    @Test
+    void aLateSigtermLeavesTheWorkerItsWholeTimeout() {
+        requireProgram("python3", "python3");
+
+        var removed = removeInACluster("./server", "true", WORKER.formatted(5), 9_000);
+
+        assertThat(directory.resolve("scripts/shop/saved")).exists();
+        assertThat(removed.warning()).contains("ended it with SIGTERM", "type = daemon");
     }
 
     @Test
@@ -207,7 +248,7 @@ class LeftoversTest {
     void aServerThatDoesNotEndGetsOneSigtermAndThenSigkill() {
         var server = "trap 'echo TERM >> signals' TERM; touch up; while :; do sleep 0.1; done";
 
-        var removed = removeInACluster("./server", "true", server, 8_000);
+        var removed = removeInACluster("./server", "true", server, 6_000);
 
         assertThat(directory.resolve("scripts/shop/signals")).hasContent("TERM");
         assertThat(removed.warning()).contains("ended it with SIGKILL");

@@ -7,9 +7,11 @@ import io.genericark.core.placement.Failover;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.StopContract;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.stop.StopContracts;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Names;
 import java.util.Collection;
@@ -167,29 +169,35 @@ public final class ResourceText {
 
     /** Adds the lines about how the resource stops, as observed by the node on which it was last in service. */
     private void stop(Tracking tracking, CheckAfterRemove policy) {
-        line("forced stop", forcedStop(tracking));
-        var use = tracking.mayProbe(policy) && !tracking.isCheckTrusted(policy)
-                ? Message.of("the check only warns until it has noticed a stop")
-                : tracking.probesEveryStop(policy)
-                        ? Message.of("the check confirms every stop")
-                        : tracking.mayProbe(policy)
-                                ? Message.of("the check confirms a stop whose remove has failed")
-                                : Message.of("the check confirms no stop");
-        line("stop check", tracking.isKnown() ? Message.of("{}: {}", word(policy), use) : policy);
+        var contract = StopContracts.of(policy, tracking);
+        line("forced stop", forcedStop(contract));
+        line("stop check", tracking.isKnown() ? Message.of("{}: {}", word(policy), stopCheck(contract)) : policy);
     }
 
-    private static Message forcedStop(Tracking tracking) {
-        if (!tracking.isKnown()) {
-            return Message.of("not known until it has been in service");
+    private static Message stopCheck(StopContract contract) {
+        if (contract.proof() == StopContract.Proof.WARNING) {
+            return Message.of("the check only warns until it has noticed a stop");
         }
-        if (tracking.hasSeenProcesses() && tracking.processes() != Tracking.Processes.OUTLIVED) {
-            return tracking.hasReleaseSteps()
-                    ? Message.of("by its processes and its release steps")
-                    : Message.of("by its processes");
-        }
-        return tracking.hasReleaseSteps()
-                ? Message.of("by its release steps")
-                : Message.of("not possible: ark knows no process and no release step of it");
+        return switch (contract.confirmation()) {
+            case ALWAYS -> Message.of("the check confirms every stop");
+            case AFTER_FAILED_REMOVE -> Message.of("the check confirms a stop whose remove has failed");
+            case NEVER ->
+                contract.isCheckTrusted()
+                        ? Message.of("the check is called only if no process is left to stop")
+                        : Message.of("the check confirms no stop");
+        };
+    }
+
+    private static Message forcedStop(StopContract contract) {
+        return switch (contract.endedBy()) {
+            case UNKNOWN -> Message.of("not known until it has been in service");
+            case PROCESSES -> Message.of("by its processes");
+            case PROCESSES_AND_STEPS -> Message.of("by its processes and its release steps");
+            case RELEASE_STEPS -> Message.of("by its release steps");
+            case NOTHING -> Message.of("not needed: nothing on its node has to end");
+            case ONLY_KIT, OUTLIVED, ESCAPED ->
+                Message.of("not possible: ark knows no process and no release step of it");
+        };
     }
 
     private void policy(Resource resource) {

@@ -56,7 +56,8 @@ final class Mutation {
             Safeguard.HEALTHY_CHECK_BLOCKS,
             Safeguard.UNTRUSTED_CHECK_IS_UNDONE,
             Safeguard.FAILED_REMOVE_IS_RELEASED,
-            Safeguard.SICK_IS_NOT_STOPPED);
+            Safeguard.SICK_IS_NOT_STOPPED,
+            Safeguard.FAILED_IS_NOT_STOPPED);
 
     static World world(Safeguard removed, long seed, Set<Safeguard> kept, Trace trace) {
         if (UnfinishedOperations.SAFEGUARDS.contains(removed)) {
@@ -74,6 +75,7 @@ final class Mutation {
             world.fencing = OF_FENCING.contains(removed) ? FencingMode.BEFORE : null;
             world.overloads.only(removed);
             world.kitsMislead = OF_STOPS.contains(removed);
+            world.kitsDeclare = removed == Safeguard.FAILED_IS_NOT_STOPPED;
             world.loadsKitsSlowly = removed == Safeguard.POSTPONED_REMOVE_IS_REPEATED;
             if (removed == Safeguard.FENCE_ONLY_RIGHT_TARGET) {
                 WrongFencingTarget.addTo(world);
@@ -258,7 +260,8 @@ final class Mutation {
                     HEALTHY_CHECK_BLOCKS,
                     UNTRUSTED_CHECK_IS_UNDONE,
                     FAILED_REMOVE_IS_RELEASED,
-                    SICK_IS_NOT_STOPPED ->
+                    SICK_IS_NOT_STOPPED,
+                    FAILED_IS_NOT_STOPPED ->
                 plan.small(3, Timing.DEFAULT)
                         .only(Map.of(), 5_000)
                         .busy(Operator.Habit.SWITCHOVERS, 1_000, 0)

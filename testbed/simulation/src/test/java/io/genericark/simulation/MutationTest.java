@@ -70,6 +70,7 @@ class MutationTest {
             Map.entry(Safeguard.UNTRUSTED_CHECK_IS_UNDONE, 1L),
             Map.entry(Safeguard.FAILED_REMOVE_IS_RELEASED, 2L),
             Map.entry(Safeguard.SICK_IS_NOT_STOPPED, 51L),
+            Map.entry(Safeguard.FAILED_IS_NOT_STOPPED, 0L),
             Map.entry(Safeguard.LOST_DISK_DOES_NOT_VOTE, 11L),
             Map.entry(Safeguard.STALLED_NODE_IS_REPLACED, 5L),
             Map.entry(Safeguard.REPLACED_BY_WORKING_MAJORITY, 0L),

@@ -7,7 +7,9 @@ import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.ActionResult.Outcome;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.CheckAfterRemove;
+import io.genericark.core.resource.StopContract;
 import io.genericark.core.resource.Tracking;
+import io.genericark.core.stop.StopContracts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -71,11 +73,40 @@ final class TrueStates {
     private Tracking tracking(ActionOrder order) {
         var chance = of(order.tag());
         var kind = Kind.values()[chance.below(Kind.values().length)];
-        return new Tracking(
+        var observed = new Tracking(
                 kind == Kind.DAEMON ? Tracking.Processes.SEEN : Tracking.Processes.NONE,
                 kind == Kind.CONTAINER,
                 order.kit().equals(KitHost.BARE) ? Tracking.Check.NONE : CHECKS.get(chance.below(CHECKS.size())),
                 chance.happens(0.6) ? Tracking.Answer.FAILED : Tracking.Answer.NOT_ASKED);
+        var type = type(order.tag());
+        if (type == Tracking.Type.UNDECLARED) {
+            return observed;
+        }
+        var check = type == Tracking.Type.EXTERNAL ? Tracking.Check.DECLARED_OFF : Tracking.Check.DECLARED_ON;
+        return observed.with()
+                .type(type)
+                .check(observed.check() == Tracking.Check.NONE ? Tracking.Check.NONE : check)
+                .whenStopped(Tracking.Answer.NOT_ASKED)
+                .hasNothingToRelease(type == Tracking.Type.EXTERNAL)
+                .build();
+    }
+
+    /** An untracked service is external, or its kit says managed and has no release step. */
+    private Tracking.Type type(Tag tag) {
+        var chance =
+                new Chance(world.plan.seed() ^ Plan.TRUE_STATES ^ tag.value().hashCode());
+        if (!world.kitsDeclare || chance.happens(0.3)) {
+            return Tracking.Type.UNDECLARED;
+        }
+        return switch (kind(tag)) {
+            case DAEMON -> Tracking.Type.DAEMON;
+            case CONTAINER -> Tracking.Type.MANAGED;
+            case UNTRACKED -> chance.happens(0.5) ? Tracking.Type.EXTERNAL : Tracking.Type.MANAGED;
+        };
+    }
+
+    private StopContract contract(ActionOrder order) {
+        return StopContracts.of(CheckAfterRemove.AUTO, tracking(order));
     }
 
     /** The result with what the kit-host has observed. An action that it has not answered itself has no observations. */
@@ -83,7 +114,23 @@ final class TrueStates {
         return !differ() || result.outcome() == Outcome.TIMED_OUT || result.outcome() == Outcome.POSTPONED
                 ? result
                 : new ActionResult(
-                        result.outcome(), result.reason(), result.warning(), tracking(order), result.gaveWay());
+                        result.outcome(),
+                        result.reason(),
+                        result.warning(),
+                        tracking(order),
+                        result.gaveWay(),
+                        detail(order, result));
+    }
+
+    private ActionResult.Detail detail(ActionOrder order, ActionResult result) {
+        if (!world.kitsDeclare || result.outcome() != Outcome.FAILED) {
+            return ActionResult.Detail.NONE;
+        } else if (order.action() == Action.REMOVE) {
+            return order.actionId() % 2 == 0 ? ActionResult.Detail.RETURNED_FAILURE : ActionResult.Detail.NONE;
+        }
+        return order.action() == Action.PROBE && !machine.acting.has(order.tag()) && !machine.remains.runs(order.tag())
+                ? ActionResult.Detail.STOPPED
+                : ActionResult.Detail.NONE;
     }
 
     /** Whether a resource may fall sick, which it does not after a stop has found it healthy. */
@@ -117,13 +164,13 @@ final class TrueStates {
 
     /** Whether the check starts the service when it finds it stopped. Such a check has never noticed a stop. */
     private boolean repairs(ActionOrder order) {
-        var tracking = tracking(order);
-        return differ() && !tracking.isTracked() && !tracking.isCheckTrusted(CheckAfterRemove.AUTO);
+        var contract = contract(order);
+        return differ() && !contract.isTracked() && !contract.isCheckTrusted();
     }
 
-    /** Ends what the check has started since the last remove, whatever this one reports. */
+    /** Ends what the check has started since the last remove, whatever this one reports. An external resource has nothing that could go on. */
     void removing(Tag tag) {
-        if (repaired.remove(tag)) {
+        if (repaired.remove(tag) || type(tag) == Tracking.Type.EXTERNAL) {
             end(tag);
         }
     }
@@ -147,8 +194,8 @@ final class TrueStates {
         var isDaemon = kind(tag) == Kind.DAEMON;
         var isNoticed = isHealthy(tag)
                 && !world.silent.is(tag)
-                && tracking(order).probesEveryStop(CheckAfterRemove.AUTO)
-                && tracking(order).isCheckTrusted(CheckAfterRemove.AUTO);
+                && contract(order).confirmation() == StopContract.Confirmation.ALWAYS
+                && contract(order).isCheckTrusted();
         world.disturbances.kit(machine);
         if ((isDaemon || isNoticed) && world.trueStateChance.happens(0.5)) {
             if (isDaemon && world.safeguards.contains(Safeguard.REMAINING_PROCESSES_ARE_ENDED)) {

@@ -126,6 +126,10 @@ final class World {
 
     /** Whether services have {@link TrueStates}. The seeds of most mutations were found without them. */
     boolean kitsMislead;
+
+    /** Whether some of those kits declare their type, and checks tell a stopped service from a sick one. */
+    boolean kitsDeclare;
+
     /** Whether nodes buffer their progress reports and align their heartbeats. */
     boolean coalesces;
 

@@ -74,7 +74,7 @@ public final class ActionOutcomes {
             case RECOVER ->
                 local.state() instanceof LocalState.In in
                         ? repaired(step, resource, local, in, result)
-                        : recovered(step, local, result);
+                        : recovered(step, afterWait(step, local, result), result);
         };
     }
 
@@ -92,7 +92,7 @@ public final class ActionOutcomes {
                         ? local.failed(Action.RESTORE, result.reason())
                         : local.with(AbandonedRestores.of(step, result));
             case FAILED, DRIFTED, UNKNOWN, UNANSWERED, TIMED_OUT, UNSUPPORTED ->
-                local.failed(Action.RESTORE, result.reason());
+                RestoredService.failed(step, resource, local, result.reason());
         };
     }
 
@@ -183,6 +183,13 @@ public final class ActionOutcomes {
             case FAILED, NOT_STARTED, DRIFTED, UNKNOWN, UNANSWERED, INDETERMINATE, TIMED_OUT ->
                 local.stillDrifted(step.now, next, before.reason() + "; recover: " + result.reason());
         };
+    }
+
+    private static LocalResource afterWait(NodeStep step, LocalResource local, ActionResult result) {
+        var running = local.running();
+        return running != null && result.detail() == ActionResult.Detail.SAME_PROCESSES
+                ? local.withWaitedNanos(step.now - running.startedNanos() - running.stalledNanos())
+                : local;
     }
 
     private static LocalResource recovered(NodeStep step, LocalResource local, ActionResult result) {

@@ -23,6 +23,7 @@ import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.LocalRecovery;
 import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.resource.Tracking;
@@ -271,7 +272,7 @@ public final class ResourceReconciler {
 
     static void start(NodeStep step, Resource resource, Action action, Placement placement) {
         var id = ++step.lastActionId;
-        var timeoutMillis = resource.policy().timeoutMillis(action);
+        var timeoutMillis = timeoutMillis(resource.policy(), action, step.local(resource.tag()));
         step.locals.put(
                 resource.tag(),
                 step.local(resource.tag()).starting(id, action, step.now, step.now + timeoutMillis * 1_000_000));
@@ -286,6 +287,14 @@ public final class ResourceReconciler {
                 step.incarnation,
                 timeoutMillis,
                 resource.policy().releaseMillis(step.timing))));
+    }
+
+    /** A hang is waited for once. A remove that follows keeps the time of a check, for its other work. */
+    private static long timeoutMillis(Policy policy, Action action, LocalResource local) {
+        var whole = policy.timeoutMillis(action);
+        return action == Action.REMOVE
+                ? Math.max(whole - local.waitedNanos() / 1_000_000, Math.min(whole, policy.checkTimeoutMillis()))
+                : whole;
     }
 
     private static void report(NodeStep step, Hierarchy hierarchy, Placement placement) {
@@ -350,7 +359,8 @@ public final class ResourceReconciler {
             return Tracking.UNKNOWN;
         }
         var tracking = tracking(step, tag, local);
-        return step.cluster.has(Feature.RELEASE_DECLARATIONS) ? tracking : tracking.withoutReleaseDeclaration();
+        var readable = step.cluster.has(Feature.KIT_TYPES) ? tracking : tracking.withoutType();
+        return step.cluster.has(Feature.RELEASE_DECLARATIONS) ? readable : readable.withHasNothingToRelease(false);
     }
 
     private static void forgetFailuresWhenStable(NodeStep step, Hierarchy hierarchy, Placement placement) {

@@ -132,7 +132,9 @@ public final class ResourceRemoval {
         if (isUnsolved
                 && placement.isOwnedBy(step.self, step.incarnation)
                 && step.keeps(Safeguard.REMOVED_BEFORE_OUT)) {
-            var why = local.state().reason();
+            var why = local.state() instanceof LocalState.Stopping stop
+                    ? stop.failure()
+                    : local.state().reason();
             var wasCutShort = why.isEmpty() && local.state() instanceof LocalState.Stopping;
             return local.blocked(step.now, wasCutShort ? "quickCheck found " + tag + " running after its remove" : why);
         }

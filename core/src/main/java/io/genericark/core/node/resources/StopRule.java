@@ -5,16 +5,17 @@ import io.genericark.core.node.StopProgress;
 import io.genericark.core.node.StopProgress.Probe;
 import io.genericark.core.node.StopProgress.Release;
 import io.genericark.core.node.StopProgress.Remove;
-import io.genericark.core.resource.CheckAfterRemove;
-import io.genericark.core.resource.Tracking;
+import io.genericark.core.resource.StopContract;
+import io.genericark.core.resource.StopContract.Confirmation;
+import io.genericark.core.resource.StopContract.EndedBy;
 import java.util.function.Predicate;
 
 /**
- * Decides when a resource has stopped on this node. A resource is <i>tracked</i> if ark has seen processes of it here, or has release steps
- * for it. Processes that it has outlived for minutes do not count. Pure.
+ * Decides when a resource has stopped on this node, by its {@link StopContract}. A resource is <i>tracked</i> if the guard can end it: by its
+ * processes, or by its release steps. Pure.
  *
  * <pre>
- *                   tracked                                          not tracked
+ *                   tracked                                          only its kit can end it
  * remove succeeds   Stopped: the kit-host has ended its remaining    Stopped.
  *                   processes before it reports that.
  * remove fails      The same release as after a lost lease.          Blocked, unless the check fails now and
@@ -23,13 +24,15 @@ import java.util.function.Predicate;
  *                   left to kill.
  * </pre>
  *
- * A {@linkplain Tracking#isCheckTrusted trusted} check that stays healthy blocks in every cell; a tracked resource is released first. Any
- * other check only delays a successful remove for a moment, and leaves a warning.
+ * A trusted check that stays healthy blocks in every cell; a tracked resource is released first. Any other check only delays a successful
+ * remove for a moment, and leaves a warning. A failed remove needs no release if the check answers <i>stopped</i>, and blocks nothing if
+ * nothing on the node has to end.
  *
  * @param hasLeftNothing whether the start has failed without leaving a process, although the last owner ran the resource by its processes
+ * @param undoing what stops the service again after a check that is not trusted has passed
  * @param keeps whether a safeguard is in force
  */
-record StopRule(Tracking tracking, CheckAfterRemove policy, boolean hasLeftNothing, Predicate<Safeguard> keeps) {
+record StopRule(StopContract contract, boolean hasLeftNothing, Step undoing, Predicate<Safeguard> keeps) {
 
     /** What follows. */
     enum Step {
@@ -56,36 +59,41 @@ record StopRule(Tracking tracking, CheckAfterRemove policy, boolean hasLeftNothi
         return switch (progress.remove()) {
             case PENDING -> needsProbeFirst(progress) ? Step.PROBE : Step.REMOVE;
             case SUCCEEDED -> isProbed(progress) ? unlessHealthy(progress, time) : Step.STOPPED;
+            case DOUBTFUL -> Step.PROBE;
             case FAILED -> afterFailure(progress, time);
-            case REPEATED, CONFIRMED -> Step.STOPPED;
+            case NEEDLESS, REPEATED, CONFIRMED -> Step.STOPPED;
         };
     }
 
     /** Whether the remove has succeeded, and the check is not trusted to contradict it. */
     boolean onlyWarns(StopProgress progress) {
         return (progress.remove() == Remove.SUCCEEDED || progress.remove() == Remove.REPEATED)
-                && !tracking.isCheckTrusted(policy);
+                && !contract.isCheckTrusted();
     }
 
     /** A healthy answer takes an unproven check out of use, but the stop in which that happens is completed with it. */
     private boolean isProbed(StopProgress progress) {
-        return tracking.probesEveryStop(policy) || progress.after() == Probe.HEALTHY;
+        return contract.confirmation() == Confirmation.ALWAYS || progress.after() == Probe.HEALTHY;
     }
 
     /** The last regular check is too old to show that the service was healthy: a stop often begins because something has just failed. */
     private boolean needsProbeFirst(StopProgress progress) {
-        return progress.before() == Probe.NOT_ASKED && !tracking.isTracked() && tracking.mayProbe(policy);
+        return progress.before() == Probe.NOT_ASKED && !needsNoKit(progress) && mayProbe();
+    }
+
+    private boolean mayProbe() {
+        return contract.confirmation() != Confirmation.NEVER;
     }
 
     private Step afterFailure(StopProgress progress, Time time) {
         if (progress.release() == Release.NOT_TRIED && keeps.test(Safeguard.FAILED_REMOVE_IS_RELEASED)) {
             return Step.RELEASE;
         }
-        if (isTracked(progress)) {
-            var hasEndedIt = progress.release() == Release.SUCCEEDED && !tracking.hasEscaped();
-            var needsCheck = hasEndedIt ? tracking.isCheckTrusted(policy) : tracking.mayProbe(policy);
+        if (needsNoKit(progress)) {
+            var hasEndedIt = progress.release() == Release.SUCCEEDED && !contract.hasEscaped();
+            var needsCheck = mayProbe() && (contract.isCheckTrusted() || !hasEndedIt);
             return needsCheck ? unlessHealthy(progress, time) : Step.STOPPED;
-        } else if (!tracking.mayProbe(policy)) {
+        } else if (!mayProbe()) {
             return hasLeftNothing ? Step.STOPPED : Step.BLOCKED;
         }
         var wasHealthy = progress.before() == Probe.HEALTHY || !keeps.test(Safeguard.SICK_IS_NOT_STOPPED);
@@ -100,7 +108,7 @@ record StopRule(Tracking tracking, CheckAfterRemove policy, boolean hasLeftNothi
     private Step unlessHealthy(StopProgress progress, Time time) {
         return switch (progress.after()) {
             case NOT_ASKED -> Step.PROBE;
-            case FAILED, INCONCLUSIVE -> Step.STOPPED;
+            case FAILED, STOPPED, INCONCLUSIVE -> Step.STOPPED;
             case HEALTHY -> keeps.test(Safeguard.HEALTHY_CHECK_BLOCKS) ? unconfirmed(progress, time) : Step.STOPPED;
             case LOST -> unconfirmed(progress, time);
         };
@@ -112,7 +120,7 @@ record StopRule(Tracking tracking, CheckAfterRemove policy, boolean hasLeftNothi
             return stopOnceMore(progress);
         } else if (time == Time.LEFT) {
             return Step.PROBE;
-        } else if (!isTracked(progress)) {
+        } else if (!needsNoKit(progress)) {
             return Step.BLOCKED;
         } else if (progress.release() == Release.NOT_TRIED) {
             return Step.RELEASE;
@@ -122,15 +130,15 @@ record StopRule(Tracking tracking, CheckAfterRemove policy, boolean hasLeftNothi
 
     /** The check may be one that repairs, and may have started the service again. */
     private Step stopOnceMore(StopProgress progress) {
-        if (progress.release() != Release.NOT_TRIED || !keeps.test(Safeguard.UNTRUSTED_CHECK_IS_UNDONE)) {
-            return Step.STOPPED;
-        }
-        // the release step of an agent or an init script only repeats its remove
-        return tracking.hasReleaseSteps() && tracking.check() != Tracking.Check.PROMISED ? Step.RELEASE : Step.REMOVE;
+        return progress.release() == Release.NOT_TRIED && keeps.test(Safeguard.UNTRUSTED_CHECK_IS_UNDONE)
+                ? undoing
+                : Step.STOPPED;
     }
 
     /** If no kit-host has reported on the resource, what the guard has found is the only observation. */
-    private boolean isTracked(StopProgress progress) {
-        return tracking.isKnown() ? tracking.isTracked() : progress.release() == Release.SUCCEEDED;
+    private boolean needsNoKit(StopProgress progress) {
+        return contract.endedBy() == EndedBy.UNKNOWN
+                ? progress.release() == Release.SUCCEEDED
+                : contract.isTracked() || contract.endedBy() == EndedBy.NOTHING;
     }
 }

@@ -18,7 +18,11 @@ import io.genericark.core.node.resources.StopRule.Step;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.StopContract;
 import io.genericark.core.resource.Tracking;
+import io.genericark.core.stop.StopContracts;
+import io.genericark.core.stop.StopContracts.Failure;
+import io.genericark.core.stop.undeclared.Inference;
 
 /** One attempt to stop a resource: records what each action shows, and orders what {@link StopRule} asks for next. */
 final class StoppingService {
@@ -88,6 +92,11 @@ final class StoppingService {
         if (stop.progress().remove() == Remove.SUCCEEDED && hasEnded) { // many kits fail to stop what has stopped
             return conclude(
                     step, resource, local, stop.withProgress(stop.progress().with(Remove.REPEATED)));
+        } else if (result.outcome() == ActionResult.Outcome.FAILED
+                && mayHaveStoppedAnyway(step, resource, local, result)) {
+            return local.with(stop.withProgress(stop.progress().with(Remove.DOUBTFUL))
+                    .probing(step.now, step.now)
+                    .withWarning(failure(resource, result.reason())));
         } else if (result.outcome() != ActionResult.Outcome.OK) {
             return removeFailed(step, resource, local, result.reason());
         }
@@ -104,6 +113,14 @@ final class StoppingService {
                 stop.withProgress(progress).probing(step.now, until).withWarning(result.warning()));
     }
 
+    private static boolean mayHaveStoppedAnyway(
+            NodeStep step, Resource resource, LocalResource local, ActionResult removed) {
+        return StopContracts.mayHaveStoppedAnyway(
+                resource.policy().checkAfterRemove(),
+                ResourceReconciler.tracking(step, resource.tag(), local),
+                removed.detail() == ActionResult.Detail.RETURNED_FAILURE ? Failure.RETURNED : Failure.THROWN);
+    }
+
     static LocalResource removeFailed(NodeStep step, Resource resource, LocalResource local, String reason) {
         var stop = attempt(step, local);
         stop = stop.withProgress(stop.progress().with(Remove.FAILED)).withReason(failure(resource, reason));
@@ -113,7 +130,10 @@ final class StoppingService {
     static LocalResource probed(NodeStep step, Resource resource, LocalResource local, ActionResult result) {
         var seen = switch (result.outcome()) {
             case OK, DRIFTED -> Probe.HEALTHY;
-            case FAILED, NOT_STARTED -> Probe.FAILED;
+            case FAILED, NOT_STARTED ->
+                result.detail() == ActionResult.Detail.STOPPED || !step.keeps(Safeguard.FAILED_IS_NOT_STOPPED)
+                        ? Probe.STOPPED
+                        : Probe.FAILED;
             case UNANSWERED -> isSilentWhenStopped(step, resource, local) ? Probe.FAILED : Probe.INCONCLUSIVE;
             case UNKNOWN, INDETERMINATE, UNSUPPORTED -> Probe.INCONCLUSIVE;
             case TIMED_OUT, CANCELLED, POSTPONED -> Probe.LOST;
@@ -124,15 +144,28 @@ final class StoppingService {
     /** Silence ends the wait after a remove that has succeeded. After one that has failed, it may as well be a hang. */
     private static boolean isSilentWhenStopped(NodeStep step, Resource resource, LocalResource local) {
         return attempt(step, local).progress().remove() == Remove.SUCCEEDED
-                && ResourceReconciler.tracking(step, resource.tag(), local).whenStopped() == Tracking.Answer.UNANSWERED;
+                && contract(step, resource, local).isSilentWhenStopped();
     }
 
     static LocalResource probed(NodeStep step, Resource resource, LocalResource local, Probe seen) {
         var stop = attempt(step, local);
+        if (stop.progress().remove() == Remove.DOUBTFUL) {
+            return conclude(step, resource, local, judged(step, resource, stop, seen));
+        }
         var pause = Math.clamp((step.now - stop.sinceNanos()) / 2, SHORTEST_PAUSE_NANOS, LONGEST_PAUSE_NANOS);
         stop = stop.withProgress(stop.progress().probed(seen))
                 .withNextProbeNanos(Math.min(step.now + pause, stop.untilNanos()));
         return conclude(step, resource, local, stop);
+    }
+
+    /** Turns a doubtful failure into a warning or a failure. */
+    private static Stopping judged(NodeStep step, Resource resource, Stopping stop, Probe seen) {
+        var next = stop.withProgress(stop.progress().probed(seen));
+        return next.progress().remove() == Remove.FAILED
+                ? next.withReason(stop.failure()).withWarning("")
+                : next.withWarning(stop.failure() + ", but quickCheck finds the service stopped. Next: stop it on "
+                        + step.self + " if it runs without answering, and make remove of kit " + resource.kit()
+                        + " succeed if the service is already stopped");
     }
 
     static LocalResource released(
@@ -163,9 +196,13 @@ final class StoppingService {
         var tracking = ResourceReconciler.tracking(step, resource.tag(), local);
         var hasLeftNothing = stop.before() instanceof LocalState.Failed failed
                 && failed.action() == Action.RESTORE
-                && tracking.processes() == Tracking.Processes.NONE
-                && step.cluster.trackingOf(resource.tag()).processes() == Tracking.Processes.SEEN;
-        return new StopRule(tracking, resource.policy().checkAfterRemove(), hasLeftNothing, step::keeps);
+                && Inference.hasLeftNothing(tracking, step.cluster.trackingOf(resource.tag()));
+        var undoing = Inference.hasOwnReleaseSteps(tracking) ? Step.RELEASE : Step.REMOVE;
+        return new StopRule(StopContracts.of(resource, tracking), hasLeftNothing, undoing, step::keeps);
+    }
+
+    private static StopContract contract(NodeStep step, Resource resource, LocalResource local) {
+        return StopContracts.of(resource, ResourceReconciler.tracking(step, resource.tag(), local));
     }
 
     /** Does at once what needs no action of the kit. */
@@ -230,7 +267,13 @@ final class StoppingService {
 
     /** Why a remove that has reported success does not count. */
     private static String unconfirmed(Resource resource, LocalResource local, StopProgress progress) {
-        if (progress.after() == Probe.HEALTHY && local.tracking().hasEscaped()) {
+        if (progress.after() == Probe.HEALTHY && local.tracking().type() == Tracking.Type.DAEMON) {
+            return failure(
+                    resource,
+                    "no process of the daemon is left, but its quickCheck passes, so a copy may run that ark has not"
+                            + " started (if another program keeps the service, its kit needs type = managed)");
+        } else if (progress.after() == Probe.HEALTHY
+                && StopContracts.of(resource, local.tracking()).hasEscaped()) {
             return failure(
                     resource,
                     "it reported success, but quickCheck still finds the service running, which may have been restarted by hand");

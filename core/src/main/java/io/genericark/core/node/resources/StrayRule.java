@@ -3,9 +3,12 @@ package io.genericark.core.node.resources;
 import io.genericark.core.NodeId;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.StopContract;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.stop.StopContracts;
+import io.genericark.core.stop.undeclared.Inference;
 
 /**
  * Decides what a node does about a resource that it had started, and that its guard may have left running. A remove on a former owner may
@@ -36,13 +39,12 @@ public final class StrayRule {
     /** @param own what this node has observed about the resource */
     public static Verdict decide(ClusterState state, NodeId self, Contact contact, Resource resource, Tracking own) {
         var tag = resource.tag();
-        var policy = resource.policy().checkAfterRemove();
         var theirs = state.trackingOf(tag);
-        var tracking = own.isKnown() ? own.inheriting(theirs) : theirs;
-        if (!tracking.mayOutlastRelease()
-                || !tracking.findsLocalCopy(policy)
+        var contract = StopContracts.of(resource, own.isKnown() ? own.inheriting(theirs) : theirs);
+        if (!contract.mayOutlastNode()
+                || contract.proof() != StopContract.Proof.LOCAL
                 || theirs.hasNothingToRelease()
-                || theirs.whenStopped() == Tracking.Answer.HEALTHY) {
+                || Inference.hasPassedWhenStopped(theirs)) {
             return Verdict.FORGET;
         }
         var node = state.nodes().get(self);
@@ -52,7 +54,7 @@ public final class StrayRule {
         var tellsNodesApart = state.nodes().values().stream()
                 .anyMatch(each -> each.localChecks().contains(tag));
         if (contact == Contact.NONE) {
-            return tellsNodesApart && tracking.isDecided(policy) ? Verdict.REMOVE : Verdict.REPORT;
+            return tellsNodesApart && contract.isCheckDeclared() ? Verdict.REMOVE : Verdict.REPORT;
         }
         var placement = state.placementOf(tag);
         var last = state.lastOwners().get(tag);

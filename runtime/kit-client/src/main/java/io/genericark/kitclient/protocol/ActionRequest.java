@@ -2,6 +2,7 @@ package io.genericark.kitclient.protocol;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A request to run one action.
@@ -121,7 +122,7 @@ public record ActionRequest(
      * requests, without a placement, may not.
      */
     public boolean mayChange() {
-        return action.changes() || (action == KitAction.QUICK_CHECK && epoch > 0);
+        return action.changes() || isRegularCheck();
     }
 
     /** Whether it is a remove that {@link ToHost.Stopped} follows. A replicated resource goes on as a standby, with release steps of its own. */
@@ -132,18 +133,33 @@ public record ActionRequest(
                 && facts.replication().isEmpty();
     }
 
-    /** A check of the same resource that may change nothing. */
-    public ActionRequest asCheck(long checkTimeoutMillis) {
+    /** Whether the node decides from the observations of this action. An administrator's trace may run another version of the kit. */
+    @JsonIgnore
+    public boolean isObserved() {
+        return Set.of(KitAction.RESTORE, KitAction.RECOVER, KitAction.QUICK_CHECK, KitAction.REMOVE)
+                        .contains(action)
+                && !traced
+                && facts.ownership().owner().isPresent();
+    }
+
+    /** Whether it is a check of a resource that should be in service here. */
+    @JsonIgnore
+    public boolean isRegularCheck() {
+        return action == KitAction.QUICK_CHECK && epoch > 0;
+    }
+
+    /** Another action within this one. A check has no epoch, so it may change nothing. */
+    public ActionRequest asStep(KitAction step, long stepTimeoutMillis) {
         return new ActionRequest(
                 actionId,
                 tag,
                 id,
                 kit,
-                KitAction.QUICK_CHECK,
+                step,
                 parameters,
-                0,
+                step.changes() ? epoch : 0,
                 incarnation,
-                checkTimeoutMillis,
+                stepTimeoutMillis,
                 0,
                 longestCallMillis,
                 facts,

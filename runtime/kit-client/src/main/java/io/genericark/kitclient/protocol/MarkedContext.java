@@ -1,6 +1,7 @@
 package io.genericark.kitclient.protocol;
 
 import io.genericark.api.KitContext;
+import io.genericark.process.Account;
 import io.genericark.process.ProcessMarker;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -44,6 +45,16 @@ public interface MarkedContext extends KitContext {
 
     /** Notes that the action has left a process running, which writes to these files. */
     default void leftProcess(List<Path> outputFiles) {}
+
+    /** Returns true if the kit-host logs what a daemon prints to these files from now on, so that the action need not. */
+    default boolean tryFollowing(List<Path> outputFiles) {
+        return false;
+    }
+
+    /** The user that the kit declares for its programs. */
+    default Optional<Account> account() {
+        return Optional.empty();
+    }
 
     /** The secret parameters by name, each with the file that contains its value. */
     default Map<String, Path> secretParameters() {

@@ -1,17 +1,58 @@
 package io.genericark.kitclient.protocol;
 
+import io.genericark.api.Ability;
+import java.util.Set;
+
 /**
- * What a kit-host has observed about a resource, and what the kit declares. The core's {@code Tracking} has the same constants, and explains
- * them.
+ * What a kit-host has observed about a resource, and what the kit declares. The core's {@code Tracking} and {@code ActionResult} have the
+ * same constants, and explain them.
  *
  * @param whenStopped what the check has answered while the resource was stopped
+ * @param detail about the action that has just ended
  */
 public record Observation(
-        Processes processes, boolean hasReleaseSteps, Check check, Answer whenStopped, boolean hasNothingToRelease) {
+        Processes processes,
+        boolean hasReleaseSteps,
+        Check check,
+        Answer whenStopped,
+        boolean hasNothingToRelease,
+        Type type,
+        boolean lacksOwnHome,
+        Detail detail) {
 
-    /** Of a kit that does not declare that it has nothing to release. */
+    /** Of a kit that declares neither its type nor that it has nothing to release. */
     public Observation(Processes processes, boolean hasReleaseSteps, Check check, Answer whenStopped) {
-        this(processes, hasReleaseSteps, check, whenStopped, false);
+        this(processes, hasReleaseSteps, check, whenStopped, false, Type.UNDECLARED, false, Detail.NONE);
+    }
+
+    public Observation with(Detail next) {
+        return new Observation(
+                processes, hasReleaseSteps, check, whenStopped, hasNothingToRelease, type, lacksOwnHome, next);
+    }
+
+    /** What the kit says that it runs. */
+    public enum Type {
+        UNDECLARED,
+        DAEMON,
+        MANAGED,
+        EXTERNAL;
+
+        public static Type declaredBy(Set<Ability> abilities) {
+            if (abilities.contains(Ability.DAEMON)) {
+                return DAEMON;
+            } else if (abilities.contains(Ability.MANAGED)) {
+                return MANAGED;
+            }
+            return abilities.contains(Ability.EXTERNAL) ? EXTERNAL : UNDECLARED;
+        }
+    }
+
+    /** What else is known about an action that has not succeeded. */
+    public enum Detail {
+        NONE,
+        STOPPED,
+        RETURNED_FAILURE,
+        SAME_PROCESSES
     }
 
     /** The processes of the resource that carry its mark. */
@@ -32,7 +73,24 @@ public record Observation(
         DECLARED_OFF,
         PROMISED,
         PRESUMED_OFF,
-        UNDECLARED
+        UNDECLARED;
+
+        /** What these abilities say, unless the resource is replicated. */
+        public static Check declaredBy(Set<Ability> abilities) {
+            boolean hasCheck = abilities.contains(Ability.QUICK_CHECK);
+            if (hasCheck && abilities.contains(Ability.CHECK_AFTER_REMOVE)) {
+                return DECLARED_ON;
+            } else if (abilities.contains(Ability.NO_CHECK_AFTER_REMOVE) || abilities.contains(Ability.ADDRESS)) {
+                return DECLARED_OFF;
+            } else if (!hasCheck) {
+                return NONE;
+            }
+            return switch (Type.declaredBy(abilities)) {
+                case DAEMON, MANAGED -> DECLARED_ON;
+                case EXTERNAL -> DECLARED_OFF;
+                case UNDECLARED -> UNDECLARED;
+            };
+        }
     }
 
     /** An answer of the check. */

@@ -30,7 +30,7 @@ public enum Outcome {
     GAVE_WAY,
     /** A restore has given way to another node after a write whose outcome is unknown. */
     GAVE_WAY_UNSURE,
-    /** A restore or remove was not called, because loading its kit or a first check took too much of its time. It says nothing about the resource. */
+    /** A restore or remove has to be ordered again: loading its kit or a first check took too much of its time, or the service is still saving. */
     NOT_LOADED,
     /** The action timed out. */
     TIMED_OUT,
@@ -38,6 +38,11 @@ public enum Outcome {
     CANCELLED,
     /** The kit does not support the action. */
     UNSUPPORTED;
+
+    /** Whether a check with this outcome has found the resource in service. */
+    public boolean isInService() {
+        return this == HEALTHY || this == DRIFTED;
+    }
 
     /** Whether a start with this outcome has left nothing to remove. */
     public boolean hasLeftNothing() {

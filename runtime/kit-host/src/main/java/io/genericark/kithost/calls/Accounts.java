@@ -3,10 +3,28 @@ package io.genericark.kithost.calls;
 import io.genericark.api.KitException;
 import io.genericark.process.Account;
 import io.genericark.process.Platform;
+import java.util.Optional;
 
 /** Finds the user that a script names. */
-final class Accounts {
+public final class Accounts {
     private Accounts() {}
+
+    /** The account as which a program runs; empty for an empty name. */
+    public static Optional<Account> toRunAs(String user) throws KitException, InterruptedException {
+        if (user.isEmpty()) {
+            return Optional.empty();
+        }
+        Account account = require(user, "cannot run a program as user " + user);
+        long own = Account.ownUid();
+        if (own != 0 && account.uid() != own) {
+            throw new KitException(
+                    KitException.Kind.DENIED,
+                    "cannot run a program as user " + user,
+                    "this node runs as user id " + own + ", and only root can switch users",
+                    "run the node as root, or remove `user`");
+        }
+        return Optional.of(account);
+    }
 
     /** @param what what cannot be done without that user */
     static Account require(String user, String what) throws KitException, InterruptedException {

@@ -6,7 +6,6 @@ import io.genericark.kitclient.secrets.SecretFiles;
 import io.genericark.kithost.child.ActionProcesses;
 import io.genericark.kithost.child.ChildResult;
 import io.genericark.kithost.child.ExecRequest;
-import io.genericark.process.Account;
 import io.genericark.process.Processes;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,27 +95,12 @@ record ExecCalls(KitContext ctx, ActionProcesses processes, Needs needs, CallHis
         return new ExecRequest(
                 argv,
                 Times.of(arguments, "timeout", ctx.timeLeft()),
-                account(Arguments.text(arguments, "user", "")),
+                Accounts.toRunAs(Arguments.text(arguments, "user", "")),
                 directory(Arguments.text(arguments, "cwd", "")),
                 Arguments.map(arguments, "env"),
                 secrets(Arguments.map(arguments, "secretEnv")),
                 input,
                 arguments.path("shared").asBoolean(false) ? ExecRequest.Owner.NODE : ExecRequest.Owner.RESOURCE);
-    }
-
-    private static Optional<Account> account(String user) throws KitException, InterruptedException {
-        if (user.isEmpty()) {
-            return Optional.empty();
-        }
-        Account account = Accounts.require(user, "cannot run a program as user " + user);
-        long own = Account.ownUid();
-        if (own != 0 && account.uid() != own) {
-            throw denied(
-                    "cannot run a program as user " + user,
-                    "this node runs as user id " + own + ", and only root can switch users",
-                    "run the node as root, or remove `user`");
-        }
-        return Optional.of(account);
     }
 
     private static Optional<Path> directory(String cwd) throws KitException {

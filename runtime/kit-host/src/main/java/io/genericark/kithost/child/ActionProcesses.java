@@ -5,6 +5,7 @@ import io.genericark.api.KitException;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.process.Account;
+import io.genericark.process.FileAccess;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * The processes of one action of a script. Each gets the action's {@code ARK_*} variables, and all that remain can be found and
@@ -35,6 +38,7 @@ public final class ActionProcesses {
     private final Path directory;
     private final ProcessMarker run;
     private final List<Daemon> daemons = new CopyOnWriteArrayList<>();
+    private final AtomicInteger spawned = new AtomicInteger();
 
     /** The control groups of its programs; an empty element stands for those that have none. */
     private final Set<Optional<List<ProcessMarker>>> groups = new CopyOnWriteArraySet<>();
@@ -58,7 +62,30 @@ public final class ActionProcesses {
      * @throws InterruptedException when the action was stopped
      */
     public ChildResult run(ExecRequest request) throws InterruptedException {
-        return children.run(command(request, ctx.tag() + "." + action.word()));
+        return children.run(command(asDeclaredUser(request), ctx.tag() + "." + action.word()));
+    }
+
+    /** Only root can reach the kit's directory, so the program starts in the root directory, as under systemd. */
+    private ExecRequest asDeclaredUser(ExecRequest request) {
+        return declaredUser()
+                .filter(_ -> request.account().isEmpty())
+                .map(user -> request.as(user, request.argv(), FileAccess.CURRENT.rootDirectory()))
+                .orElse(request);
+    }
+
+    /** The kit's own file is named from its directory, which the program enters while it is still root. */
+    private ExecRequest ownFileAsDeclaredUser(ExecRequest request) {
+        List<String> argv = new ArrayList<>(request.argv());
+        return declaredUser()
+                .map(user -> {
+                    argv.set(0, "./" + Path.of(argv.getFirst()).getFileName());
+                    return request.as(user, argv, directory);
+                })
+                .orElse(request);
+    }
+
+    private Optional<Account> declaredUser() {
+        return ctx instanceof MarkedContext marked ? marked.account() : Optional.empty();
     }
 
     /**
@@ -67,7 +94,24 @@ public final class ActionProcesses {
      * @throws InterruptedException when the action was stopped
      */
     public ChildResult runLogged(ExecRequest request) throws InterruptedException {
-        return children.run(command(request, ctx.tag() + "." + action.word()), result -> log(request.argv(), result));
+        var command = command(ownFileAsDeclaredUser(request), ctx.tag() + "." + action.word());
+        return children.run(command, logUnlessFollowed(request, command));
+    }
+
+    private Consumer<ChildResult> logUnlessFollowed(ExecRequest request, Children.Command command) {
+        return result -> {
+            if (!tryFollowing(request, children.outputOf(command))) {
+                log(request.argv(), result);
+            }
+        };
+    }
+
+    /** Later actions could not mask the secrets that only this program was given. */
+    private boolean tryFollowing(ExecRequest request, Output output) {
+        return action.leavesProcesses()
+                && request.secretEnvironment().isEmpty()
+                && ctx instanceof MarkedContext marked
+                && marked.tryFollowing(List.of(output.out(), output.err()));
     }
 
     private void log(List<String> argv, ChildResult result) {
@@ -83,8 +127,12 @@ public final class ActionProcesses {
      * @throws InterruptedException when the action was stopped
      */
     public long spawn(ExecRequest request, Optional<Path> logFile) throws InterruptedException {
-        String name = ctx.tag() + "." + action.word() + ".daemon" + (daemons.size() + 1);
-        Daemon daemon = children.spawn(command(request, name), logFile);
+        String name = ctx.tag() + "." + action.word() + ".daemon" + spawned.incrementAndGet();
+        Daemon daemon = children.spawn(command(asDeclaredUser(request), name), logFile);
+        if (logFile.isEmpty() && tryFollowing(request, daemon.output())) {
+            daemon.forgetSecrets();
+            return daemon.process().pid();
+        }
         daemons.add(daemon);
         if (request.owner() == ExecRequest.Owner.RESOURCE) {
             leftProcess(logFile.map(List::of)
@@ -101,8 +149,14 @@ public final class ActionProcesses {
     public ChildResult converse(List<String> argv, Children.Conversation conversation) throws InterruptedException {
         String name =
                 ctx.tag() + "." + action.word() + ".script"; // the script's own programs use the name without .script
-        return children.converse(
-                command(ExecRequest.of(argv, ctx.timeLeft()), name), conversation, result -> log(argv, result));
+        var request = ExecRequest.of(argv, ctx.timeLeft());
+        var command = command(request, name);
+        return children.converse(command, conversation, logUnlessFollowed(request, command));
+    }
+
+    /** Skips the names of the programs that an earlier {@link ActionProcesses} of this action has spawned. */
+    void continueAfter(int programs) {
+        spawned.set(programs);
     }
 
     private Children.Command command(ExecRequest request, String outputName) {

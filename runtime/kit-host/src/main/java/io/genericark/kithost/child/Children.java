@@ -216,6 +216,10 @@ public final class Children {
         return Output.fresh(outputDirectory, FileAccess.CURRENT.nameFor(command.outputName()));
     }
 
+    Output outputOf(Command command) {
+        return Output.named(outputDirectory, FileAccess.CURRENT.nameFor(command.outputName()));
+    }
+
     private ChildResult awaitEnd(Process process, Command command, Output output, Consumer<ChildResult> ended)
             throws InterruptedException {
         groups.add(process.pid());

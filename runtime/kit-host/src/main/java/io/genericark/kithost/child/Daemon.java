@@ -16,9 +16,14 @@ record Daemon(Process process, Children.Command command, Output output) {
     String printed() {
         var secrets = command.secretEnvironment().values();
         String text = Output.tail(output.out(), secrets) + "\n" + Output.tail(output.err(), secrets);
-        if (!secrets.isEmpty()) {
+        forgetSecrets();
+        return text;
+    }
+
+    /** Deletes the files of output that may contain secrets. */
+    void forgetSecrets() {
+        if (!command.secretEnvironment().isEmpty()) {
             output.forget();
         }
-        return text;
     }
 }

@@ -64,6 +64,19 @@ public record ExecRequest(
         return new ExecRequest(argv, timeout, Optional.empty(), Optional.empty(), Map.of(), Map.of(), "");
     }
 
+    /** The same as another user, in that directory unless it names one. */
+    ExecRequest as(Account user, List<String> program, Path otherwiseIn) {
+        return new ExecRequest(
+                program,
+                timeout,
+                Optional.of(user),
+                directory.or(() -> Optional.of(otherwiseIn)),
+                environment,
+                secretEnvironment,
+                input,
+                owner);
+    }
+
     /** Contains no values, which may be secret. */
     @Override
     public String toString() {

@@ -1,12 +1,17 @@
 package io.genericark.kithost.child;
 
+import io.genericark.api.KitException;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.process.Account;
+import io.genericark.process.FileAccess;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
 import io.genericark.process.Processes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The processes that a kit in Java starts itself. */
 public final class JarProcesses {
@@ -25,11 +30,33 @@ public final class JarProcesses {
         ProcessMarker tag = new ProcessMarker("ARK_TAG", ctx.tag());
         List<ProcessMarker> groups =
                 MarkedContext.nodeMark().map(node -> List.of(node, tag)).orElse(List.of());
-        ProcessBuilder builder = new ProcessBuilder(Processes.CURRENT.leaderCommand(command, groups));
+        List<String> argv = new ArrayList<>(ctx.account().map(Account::prefix).orElse(List.of()));
+        argv.addAll(command);
+        ProcessBuilder builder = new ProcessBuilder(Processes.CURRENT.leaderCommand(argv, groups));
+        ctx.account().map(Account::environment).ifPresent(builder.environment()::putAll);
         Account.addOwnLoginVariables(builder.environment());
         tag.putInto(builder.environment());
         ctx.runMark().putInto(builder.environment());
         return builder;
+    }
+
+    /**
+     * See {@link io.genericark.api.KitContext#spawn}.
+     *
+     * @param earlier how many programs the action has spawned before
+     */
+    public static long spawn(Children children, MarkedContext ctx, KitAction action, List<String> command, int earlier)
+            throws KitException {
+        var request = ExecRequest.of(command, ctx.timeLeft());
+        var all = new ActionProcesses(children, ctx, action, FileAccess.CURRENT.rootDirectory());
+        all.continueAfter(earlier);
+        return all.during(processes -> {
+            try {
+                return processes.spawn(request, Optional.empty());
+            } catch (InterruptedException e) {
+                throw new KitException(KitException.Kind.INDETERMINATE, action.word(), "interrupted", "", e);
+            }
+        });
     }
 
     /**

@@ -21,11 +21,15 @@ public record Output(Path out, Path err) {
     private static final int LONG_TAIL_BYTES = 1024 * 1024;
     static final long MAX_BYTES = 64L * 1024 * 1024;
 
+    static Output named(Path directory, String name) {
+        return new Output(directory.resolve(name + ".out"), directory.resolve(name + ".err"));
+    }
+
     /** Deletes the files of an earlier run; a daemon of that run keeps writing to the deleted file. */
     static Output fresh(Path directory, String name) {
         try {
             PrivateDirectory.make(directory);
-            Output output = new Output(directory.resolve(name + ".out"), directory.resolve(name + ".err"));
+            Output output = named(directory, name);
             FileAccess.CURRENT.unlink(output.out);
             FileAccess.CURRENT.unlink(output.err);
             FileAccess.CURRENT.createFile(output.out, "rw-------");

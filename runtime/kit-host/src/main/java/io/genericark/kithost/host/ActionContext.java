@@ -23,6 +23,8 @@ import io.genericark.kitclient.secrets.SecretParameters;
 import io.genericark.kithost.adapter.AdapterKit;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.child.JarProcesses;
+import io.genericark.kithost.supervision.Supervision;
+import io.genericark.process.Account;
 import io.genericark.process.Boottime;
 import io.genericark.process.ProcessMarker;
 import io.genericark.release.ReleaseFiles;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -59,8 +62,11 @@ final class ActionContext implements HostContext {
     private final List<LetGoStep> releaseSteps = new CopyOnWriteArrayList<>();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable Outcome> stopCause = new AtomicReference<>();
+    private final AtomicInteger spawned = new AtomicInteger();
     private volatile long startedAt;
     private volatile @Nullable Parameters parameters;
+    private volatile @Nullable Supervision supervision;
+    private volatile Optional<Account> account = Optional.empty();
     private volatile boolean isCheckLocal;
     private volatile boolean hasAskedElsewhere;
     private volatile boolean hasFoundNoService;
@@ -90,10 +96,18 @@ final class ActionContext implements HostContext {
         return request;
     }
 
-    /** The context for a check that runs within this action: without an epoch, and with its own timeout and processes. */
-    ActionContext forCheck(Duration timeout) {
-        return new ActionContext(
-                request.asCheck(timeout.toMillis()), settings, hostId + ".check", rights, resources, out);
+    /** The context for another action within this one, with its own timeout and processes. */
+    ActionContext forStep(KitAction step, Duration timeout) {
+        String id = hostId + (step == KitAction.QUICK_CHECK ? ".check" : "." + step.word());
+        return new ActionContext(request.asStep(step, timeout.toMillis()), settings, id, rights, resources, out);
+    }
+
+    void superviseBy(Supervision next) {
+        supervision = next;
+    }
+
+    void runAs(Optional<Account> user) {
+        account = user;
     }
 
     /** Whether the action is a restore or a recover. */
@@ -164,8 +178,10 @@ final class ActionContext implements HostContext {
         return reportedFailure;
     }
 
-    void clearReportedFailure() {
+    /** Forgets what an earlier call of the kit has reported about its own result. */
+    void beforeCall() {
         reportedFailure = Optional.empty();
+        hasFoundNoService = false;
     }
 
     List<String> warnings() {
@@ -407,9 +423,28 @@ final class ActionContext implements HostContext {
 
     @Override
     public void leftProcess(List<Path> outputFiles) {
-        if (isStart() && ActionObserver.observes(request)) {
-            resources.of(request).started(outputFiles);
+        Supervision current = supervision;
+        if (isStart() && current != null) {
+            current.leftProcess(outputFiles);
         }
+    }
+
+    @Override
+    public boolean tryFollowing(List<Path> outputFiles) {
+        Supervision current = supervision;
+        return isStart() && current != null && current.tryFollowing(outputFiles);
+    }
+
+    @Override
+    public Optional<Account> account() {
+        return account;
+    }
+
+    @Override
+    public long spawn(List<String> command) throws KitException {
+        gate().check();
+        hasBuiltProcesses = true;
+        return JarProcesses.spawn(resources.children(), this, request.action(), command, spawned.getAndIncrement());
     }
 
     @Override

@@ -5,20 +5,25 @@ import io.genericark.api.KitException;
 import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.ActionRequest;
-import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.kitclient.protocol.Observation;
+import io.genericark.kitclient.protocol.Observation.Detail;
+import io.genericark.kitclient.protocol.Observation.Type;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kithost.calls.Accounts;
+import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.LocalCheck;
 import io.genericark.kithost.child.JarProcesses;
-import io.genericark.kithost.child.RemainingProcesses;
+import io.genericark.kithost.supervision.Declaration;
+import io.genericark.kithost.supervision.KitCalls;
+import io.genericark.kithost.supervision.Reply;
+import io.genericark.kithost.supervision.ServiceProcesses;
+import io.genericark.kithost.supervision.Supervision;
 import io.genericark.process.Uninterruptibly;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,14 +41,12 @@ final class ActionRun {
     private static final int LOGGED_FRAMES = 20;
     private static final String OWN_CLASSES = "io.genericark.kithost.";
 
-    /** Outside of a cluster, a test waits for the result, and has to learn of a remove that does not wait for its service. */
-    private static final Duration LEFTOVERS_OF_A_TRIAL = Duration.ofSeconds(4);
-
     private final ActionRequest request;
     private final ActionContext context;
     private final TrackedResources resources;
-    private volatile RemainingProcesses.Result leftovers = RemainingProcesses.Result.NONE;
-    private volatile @Nullable RecoveryKit called;
+    private @Nullable Supervision undeclared;
+    private @Nullable Supervision supervision;
+    private volatile List<String> leftovers = List.of();
     private volatile Optional<Observation> observation = Optional.empty();
     private volatile @Nullable Thread thread;
 
@@ -124,26 +127,41 @@ final class ActionRun {
 
     /** Calls the kit, and notes what that shows about the resource. */
     private KitCall.Answer observed(Catalogue catalogue) {
-        if (!ActionObserver.observes(request)) {
+        if (!Supervision.covers(request)) {
             return call(catalogue);
         }
-        var observer = new ActionObserver(request, resources);
-        observer.before();
+        var processes = ServiceProcesses.of(request.tag());
+        List<Long> before = request.action() == KitAction.RECOVER ? processes.main() : List.of();
         KitCall.Answer answer = call(catalogue);
-        Thread.interrupted(); // the action is over, and an interrupted thread cannot read files
-        if (context.hasAskedElsewhere() && request.action() == KitAction.QUICK_CHECK) {
-            resources.of(request).checkAskedElsewhere();
+        Thread.interrupted(); // the kit is done, and an interrupted thread cannot read files
+        Supervision.Result result;
+        try {
+            result =
+                    Objects.requireNonNullElseGet(supervision, this::undeclared).finish(reply(answer));
+        } catch (InterruptedException e) {
+            return whenThrown(e);
         }
-        ActionObserver.Result result = observer.after(answer, Optional.ofNullable(called), context.masking());
-        observation = result.observation();
-        return result.answer();
+        boolean hasWaitedInVain = answer.outcome() == Outcome.TIMED_OUT
+                && !before.isEmpty()
+                && processes.main().containsAll(before);
+        observation = result.observation().map(seen -> hasWaitedInVain ? seen.with(Detail.SAME_PROCESSES) : seen);
+        leftovers = result.leftovers();
+        return answer(result.reply());
+    }
+
+    /** One serves all versions of the kit, because it remembers what was true before the first. */
+    private Supervision undeclared() {
+        if (undeclared == null) {
+            undeclared = resources.undeclared(context);
+        }
+        return undeclared;
     }
 
     private KitCall.Answer call(Catalogue catalogue) {
         try {
             return request.traced()
-                    ? call(catalogue, catalogue.find(request.kit()))
-                    : catalogue.inService().perform(request, context, kit -> call(catalogue, kit));
+                    ? call(catalogue.find(request.kit()))
+                    : catalogue.inService().perform(request, context, this::call);
         } catch (Throwable e) {
             KitCall.Answer answer = whenThrown(e);
             return answer.outcome() == Outcome.TIMED_OUT
@@ -154,8 +172,28 @@ final class ActionRun {
         }
     }
 
-    private KitCall.Answer call(Catalogue catalogue, RecoveryKit kit) {
-        called = kit;
+    private KitCall.Answer call(RecoveryKit kit) {
+        if (!Supervision.covers(request)) {
+            return prepare(kit).orElseGet(() -> act(kit, request.action()));
+        }
+        try {
+            Declaration declaration = Declaration.of(kit);
+            Supervision chosen =
+                    declaration.type() == Type.UNDECLARED ? undeclared() : resources.declared(request, declaration);
+            supervision = chosen;
+            context.superviseBy(chosen);
+            Optional<KitCall.Answer> refusal = prepare(kit);
+            return answer(
+                    refusal.isPresent()
+                            ? chosen.refuse(new Calls(kit), reply(refusal.get()))
+                            : chosen.perform(new Calls(kit)));
+        } catch (Throwable e) {
+            return whenThrown(e);
+        }
+    }
+
+    /** Reads the parameters and finds the kit's user. Returns the answer if the kit cannot be called. */
+    private Optional<KitCall.Answer> prepare(RecoveryKit kit) {
         try {
             if (kit instanceof LocalCheck checked && checked.isCheckLocal()) {
                 context.assumeLocalCheck();
@@ -163,117 +201,124 @@ final class ActionRun {
             List<Preflight.Finding> unreadable = context.unreadableSecrets();
             var isPreflight = request.action().ability().equals(Optional.of(Ability.PREFLIGHT));
             if (isPreflight && !unreadable.isEmpty()) {
-                return KitCall.Answer.examined(unreadable);
+                return Optional.of(KitCall.Answer.examined(unreadable));
             }
             context.readParameters(kit);
+            context.runAs(Accounts.toRunAs(Declaration.of(kit).user().orElse("")));
+            return Optional.empty();
         } catch (Throwable e) {
-            return beforeTheKit(whenThrown(e));
-        }
-        try {
-            if (context.isStart()) {
-                return start(catalogue, kit);
-            }
-            return isRemove() ? remove(catalogue, kit) : act(kit);
-        } catch (Throwable e) {
-            logCallStack(e);
-            return whenThrown(e);
+            return Optional.of(beforeTheKit(whenThrown(e)));
         }
     }
 
-    private KitCall.Answer act(RecoveryKit kit) throws KitException, InterruptedException {
+    private KitCall.Answer act(RecoveryKit kit, KitAction action) {
+        context.beforeCall();
         KitCall.Answer answer = null;
         try {
-            answer = KitCall.perform(kit, request, context);
+            answer = KitCall.perform(kit, action, request, context);
+            Optional<String> failure = context.reportedFailure();
+            return answer.outcome() == Outcome.OK && failure.isPresent()
+                    ? KitCall.Answer.of(Outcome.BROKEN, failure.get())
+                    : answer;
+        } catch (Throwable e) {
+            logCallStack(e);
+            if (e instanceof KitException thrown
+                    && context.hasGivenWay()
+                    && context.stopCause().isEmpty()) {
+                return KitCall.Answer.of(
+                        thrown.kind() == KitException.Kind.TRANSIENT ? Outcome.GAVE_WAY : Outcome.GAVE_WAY_UNSURE,
+                        Reasons.of(e));
+            }
+            return whenThrown(e);
         } finally {
-            boolean areTheService = answer != null && request.action().leavesProcesses();
+            boolean areTheService = answer != null && action.leavesProcesses();
             if (context.hasBuiltProcesses() && !areTheService && JarProcesses.end(context)) {
                 context.leftProcess(List.of());
             }
         }
-        return answer;
     }
 
-    private KitCall.Answer remove(Catalogue catalogue, RecoveryKit kit) throws KitException, InterruptedException {
-        var remaining = MarkedContext.nodeMark().map(node -> new RemainingProcesses(node, context.tag()));
-        context.clearReportedFailure();
-        KitCall.Answer answer = act(kit);
-        Optional<String> failure = context.reportedFailure();
-        if (answer.outcome() == Outcome.OK && failure.isPresent()) {
-            answer = afterFailedRemove(catalogue, kit, failure.get());
+    /** Adds what the kit's last call has reported through its context. */
+    private Reply reply(KitCall.Answer answer) {
+        Detail detail = Detail.NONE;
+        if (answer.outcome() == Outcome.FAILED && context.hasFoundNoService()) {
+            detail = Detail.STOPPED;
+        } else if (answer.outcome() == Outcome.BROKEN
+                && context.reportedFailure().isPresent()) {
+            detail = Detail.RETURNED_FAILURE;
         }
-        return answer.outcome() == Outcome.OK && remaining.isPresent()
-                ? withoutLeftovers(answer, remaining.get())
-                : answer;
+        return new Reply(answer.outcome(), answer.reason(), answer.warning(), detail, context.hasAskedElsewhere());
     }
 
-    /** Many programs fail to stop what has crashed. If ark cannot see the service itself, only the check can tell that from a failed stop. */
-    private KitCall.Answer afterFailedRemove(Catalogue catalogue, RecoveryKit kit, String failure)
-            throws InterruptedException {
-        Duration timeout = StartCheck.timeoutOfCheck(kit, request, context);
-        if (timeout.isPositive() && resources.isSeenOnlyByItsCheck(kit, request)) {
-            ActionContext asked = context.forCheck(timeout);
-            if (check(catalogue, kit, asked).outcome() == Outcome.FAILED && asked.hasFoundNoService()) {
-                context.warn(failure + ", but quickCheck finds the service stopped. Next: stop it on "
-                        + resources.node() + " if it runs without answering, and make remove of kit "
-                        + request.kit() + " succeed if the service is already stopped");
-                return KitCall.Answer.of(Outcome.OK, "");
-            }
-        }
-        return KitCall.Answer.of(Outcome.BROKEN, failure);
+    private static KitCall.Answer answer(Reply reply) {
+        return reply.outcome() == Outcome.HEALTHY
+                ? KitCall.Answer.healthy(reply.warning())
+                : KitCall.Answer.of(reply.outcome(), reply.reason());
     }
 
-    private KitCall.Answer start(Catalogue catalogue, RecoveryKit kit) throws KitException, InterruptedException {
-        var check = new StartCheck(kit, request, context, timeout -> check(catalogue, kit, context.forCheck(timeout)));
-        if (request.action() == KitAction.RESTORE) {
-            check.beforeRestore(
-                    resources.of(request), resources.declaredBy(kit, request), () -> resources.version(request));
-            if (check.needsFreshTimeout()) {
-                return KitCall.Answer.of(
-                        Outcome.NOT_LOADED, "the check before the first start took time that the start may need");
-            }
+    /** The kit as the supervision of this action calls it. */
+    private final class Calls implements KitCalls {
+        private final RecoveryKit kit;
+
+        Calls(RecoveryKit kit) {
+            this.kit = kit;
         }
-        context.clearReportedFailure();
-        try {
-            KitCall.Answer answer = act(kit);
-            Optional<String> failure = context.reportedFailure();
-            return answer.outcome() == Outcome.OK && failure.isPresent() ? check.afterFailure(failure.get()) : answer;
-        } catch (KitException e) {
-            if (context.hasGivenWay() && context.stopCause().isEmpty() && !check.ranBefore()) {
-                return KitCall.Answer.of(
-                        e.kind() == KitException.Kind.TRANSIENT ? Outcome.GAVE_WAY : Outcome.GAVE_WAY_UNSURE,
-                        Reasons.of(e));
-            }
-            throw e.kind() == KitException.Kind.NOT_STARTED && check.ranBefore() // so it has to be removed
-                    ? new KitException(KitException.Kind.BROKEN, e.what(), e.why(), e.next(), e)
-                    : e;
+
+        @Override
+        public RecoveryKit kit() {
+            return kit;
+        }
+
+        @Override
+        public ActionRequest request() {
+            return request;
+        }
+
+        @Override
+        public HostContext context() {
+            return context;
+        }
+
+        @Override
+        public Reply call(KitAction action) {
+            return reply(act(kit, action));
+        }
+
+        @Override
+        public Reply callWithin(KitAction action, Duration timeout) throws InterruptedException {
+            return new ActionRun(context.forStep(action, timeout), resources).asStep(kit);
         }
     }
 
-    /** Runs the kit's check within this action: without an epoch, and with its own thread, timeout and processes. */
-    private KitCall.Answer check(Catalogue catalogue, RecoveryKit kit, ActionContext own) throws InterruptedException {
-        var check = new ActionRun(own, resources);
-        var answer = new AtomicReference<>(KitCall.Answer.of(Outcome.UNKNOWN, "quickCheck did not end"));
-        check.context.startClock();
-        Thread checking = Thread.ofPlatform()
-                .name(Thread.currentThread().getName() + ".check")
+    /** Runs this action within another one, on a thread of its own. */
+    private Reply asStep(RecoveryKit kit) throws InterruptedException {
+        var answer = new AtomicReference<>(
+                KitCall.Answer.of(Outcome.UNKNOWN, request.action().word() + " did not end"));
+        context.startClock();
+        Thread running = Thread.ofPlatform()
+                .name(Thread.currentThread().getName() + "." + request.action().word())
                 .daemon()
-                .unstarted(() -> answer.set(MaskedAnswer.of(check.call(catalogue, kit), check.context.masking())));
-        check.thread = checking;
-        checking.start();
+                .unstarted(() -> answer.set(MaskedAnswer.of(
+                        prepare(kit).orElseGet(() -> act(kit, request.action())), context.masking())));
+        thread = running;
+        running.start();
         try {
-            if (!checking.join(own.timeout())) {
-                check.stop(Outcome.TIMED_OUT);
-                checking.join();
+            if (!running.join(context.timeout())) {
+                stop(Outcome.TIMED_OUT);
+                running.join();
             }
         } catch (InterruptedException e) {
-            check.stop(Outcome.CANCELLED);
-            Uninterruptibly.await(checking::join, Duration.ofDays(1)); // if it is stuck, the host exits much earlier
+            stop(Outcome.CANCELLED);
+            Uninterruptibly.await(running::join, Duration.ofDays(1)); // if it is stuck, the host exits much earlier
             throw e;
         }
-        if (check.context.hasAskedElsewhere()) {
-            resources.of(request).checkAskedElsewhere();
-        }
-        return Objects.requireNonNull(answer.get());
+        Reply reply = reply(Objects.requireNonNull(answer.get()));
+        return new Reply(
+                reply.outcome(),
+                reply.reason(),
+                String.join("; ", context.warnings()),
+                reply.detail(),
+                reply.hasAskedElsewhere());
     }
 
     /** Logs where a Java kit has thrown. A script logs its own stack. */
@@ -301,30 +346,6 @@ final class ActionRun {
         }
         boolean started = request.action() != KitAction.RESTORE || answer.outcome() == Outcome.CANCELLED;
         return started ? answer : KitCall.Answer.of(Outcome.NOT_STARTED, answer.reason());
-    }
-
-    /** After a successful remove, stops whatever of the resource still runs on this node. */
-    private KitCall.Answer withoutLeftovers(KitCall.Answer answer, RemainingProcesses remaining)
-            throws InterruptedException {
-        leftovers = remaining.end(timeForLeftovers());
-        if (!leftovers.left().isEmpty()) {
-            return KitCall.Answer.of(
-                    Outcome.BROKEN,
-                    "remove reported success, but " + String.join(", ", leftovers.left())
-                            + " is still running and cannot be killed");
-        }
-        if (!leftovers.ended().isEmpty()) {
-            context.warn("remove reported success but left " + String.join(", ", leftovers.ended())
-                    + " running, so ark ended it with SIG" + leftovers.signal()
-                    + ". Next: make remove of kit " + request.kit()
-                    + " stop everything that its restore starts, and wait until it has ended");
-        }
-        return answer;
-    }
-
-    private Duration timeForLeftovers() {
-        boolean isTrial = request.facts().equals(ClusterFacts.NONE);
-        return isTrial ? Collections.min(List.of(context.timeLeft(), LEFTOVERS_OF_A_TRIAL)) : context.timeLeft();
     }
 
     private KitCall.Answer whenThrown(@Nullable Throwable thrown) {
@@ -365,7 +386,7 @@ final class ActionRun {
                 answer.findings(),
                 answer.copies(),
                 answer.snapshot(),
-                leftovers.ended(),
+                leftovers,
                 answer.position(),
                 answer.primary(),
                 answer.verdict(),

@@ -1,6 +1,5 @@
 package io.genericark.kithost.host;
 
-import io.genericark.api.Ability;
 import io.genericark.api.KitException;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.plugins.PluginDirectories;
@@ -9,6 +8,7 @@ import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.IgnoredScript;
 import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kitclient.protocol.ScriptDirectories;
@@ -17,21 +17,19 @@ import io.genericark.kithost.adapter.Adapters;
 import io.genericark.kithost.calls.HasNeeds;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
+import io.genericark.kithost.jar.IamPolicy;
 import io.genericark.kithost.jar.JarKits;
 import io.genericark.kithost.script.ExecutableKit;
 import io.genericark.kithost.script.InstalledKit;
 import io.genericark.kithost.script.KeptKits;
 import io.genericark.kithost.script.ScriptKits;
 import io.genericark.kithost.script.ShippedKits;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.genericark.kithost.undeclared.UndeclaredKits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,16 +56,13 @@ public final class Catalogue {
 
     private static final Duration BETWEEN_LOADS = Duration.ofSeconds(1);
 
-    /** The declarations that say whether the check is used after a remove. */
-    private static final Set<Ability> SETTLE_CHECK =
-            Set.of(Ability.CHECK_AFTER_REMOVE, Ability.NO_CHECK_AFTER_REMOVE, Ability.ADDRESS);
-
     private final Path directory;
     private final Set<String> wanted;
     private final ScriptKits scripts;
     private final Optional<ShippedKits> shipped;
     private final JarKits jars;
     private final Adapters adapters;
+    private final Children children;
     private final KitsInService inService;
     private final ExecutorService reader = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("read-kits").daemon().factory());
@@ -100,6 +95,7 @@ public final class Catalogue {
         this.shipped = scripts.shipped().map(from -> new ShippedKits(from, children, python, work.resolve("shipped")));
         this.jars = new JarKits(plugins);
         this.adapters = adapters;
+        this.children = children;
         this.inService = new KitsInService(this, copies);
     }
 
@@ -187,14 +183,15 @@ public final class Catalogue {
                 .isPresent();
     }
 
-    /** Whether the default of {@code checkAfterRemove} is false for this kit; see {@link UndeclaredKits}. Reads its files. */
-    boolean mayStayHealthy(RecoveryKit kit) {
+    /** The file or directory of a user's script. */
+    Optional<Path> scriptOf(RecoveryKit kit) {
         String name = kit.descriptor().name();
-        Optional<Path> entry =
-                isLoaded(name) ? scripts.installed(name).map(InstalledKit::entry) : scripts.entryFor(name);
-        return entry.filter(Files::exists).isPresent()
-                ? UndeclaredKits.guess(entry.orElseThrow()).isPresent()
-                : UndeclaredKits.guess(kit, name).isPresent();
+        return (isLoaded(name) ? scripts.installed(name).map(InstalledKit::entry) : scripts.entryFor(name))
+                .filter(Files::exists);
+    }
+
+    Children children() {
+        return children;
     }
 
     private List<Guess> guesses(FoundKit found) {
@@ -203,7 +200,7 @@ public final class Catalogue {
         if (kit instanceof ExecutableKit executable) {
             executable.guess().ifPresent(guesses::add);
         }
-        if (kit.abilities().contains(Ability.QUICK_CHECK) && Collections.disjoint(kit.abilities(), SETTLE_CHECK)) {
+        if (Observation.Check.declaredBy(kit.abilities()) == Observation.Check.UNDECLARED) {
             boolean isOwnScript = scripts.installed(kit.descriptor().name()).isPresent();
             (isOwnScript ? UndeclaredKits.guess(Path.of(found.source())) : UndeclaredKits.guess(kit, found.source()))
                     .ifPresent(guesses::add);
@@ -430,21 +427,5 @@ public final class Catalogue {
             }
         }
         return Optional.empty();
-    }
-
-    /** The IAM policy that a kit needs, from its jar: {@code META-INF/ark/iam/NAME.json}. */
-    static final class IamPolicy {
-
-        private IamPolicy() {}
-
-        /** Returns the policy; empty when there is none. */
-        static String of(RecoveryKit kit) {
-            String file = "/META-INF/ark/iam/" + kit.descriptor().name() + ".json";
-            try (var in = kit.getClass().getResourceAsStream(file)) {
-                return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

@@ -20,6 +20,7 @@ import io.genericark.api.Traceable;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kithost.calls.HostContext;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -145,19 +146,20 @@ final class KitCall {
     }
 
     /** Sets the kit's class loader as the thread's context class loader, because libraries in a plugin use that. */
-    static Answer perform(RecoveryKit kit, ActionRequest request, KitContext ctx) throws KitException {
+    static Answer perform(RecoveryKit kit, KitAction action, ActionRequest request, HostContext ctx)
+            throws KitException {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(kit.getClass().getClassLoader());
         try {
-            return call(kit, request, ctx);
+            return call(kit, action, request, ctx);
         } finally {
             thread.setContextClassLoader(before);
         }
     }
 
-    private static Answer call(RecoveryKit kit, ActionRequest request, KitContext ctx) throws KitException {
-        KitAction action = request.action();
+    private static Answer call(RecoveryKit kit, KitAction action, ActionRequest request, HostContext ctx)
+            throws KitException {
         if (!isAble(kit, action)) {
             return unsupported(kit, action);
         }
@@ -174,8 +176,9 @@ final class KitCall {
                 kit.recover(ctx);
                 yield Answer.of(Outcome.OK, "");
             }
-            case QUICK_CHECK -> health(kit.quickCheck(ctx));
-            case DEEP_CHECK -> kit instanceof DeepCheck deep ? health(deep.deepCheck(ctx)) : unsupported(kit, action);
+            case QUICK_CHECK -> health(kit.quickCheck(ctx), ctx);
+            case DEEP_CHECK ->
+                kit instanceof DeepCheck deep ? health(deep.deepCheck(ctx), ctx) : unsupported(kit, action);
             case PLAN ->
                 kit instanceof Plannable plannable ? Answer.planned(plannable.plan(ctx)) : unsupported(kit, action);
             case TRACE ->
@@ -254,7 +257,7 @@ final class KitCall {
                 .orElse(true);
     }
 
-    private static Answer health(@Nullable Health health) {
+    private static Answer health(@Nullable Health health, HostContext ctx) {
         return switch (health) {
             case null ->
                 Answer.of(
@@ -263,6 +266,10 @@ final class KitCall {
             case Health.Healthy(Optional<String> warning) -> Answer.healthy(warning.orElse(""));
             case Health.Drifted(String reason) -> Answer.of(Outcome.DRIFTED, reason);
             case Health.Failed(String reason) -> Answer.of(Outcome.FAILED, reason);
+            case Health.Stopped(String reason) -> {
+                ctx.foundNoService();
+                yield Answer.of(Outcome.FAILED, "it is stopped" + (reason.isEmpty() ? "" : ": " + reason));
+            }
             case Health.Unknown(String reason) -> Answer.of(Outcome.UNKNOWN, reason);
             case Health.Unanswered(String reason) -> Answer.of(Outcome.UNANSWERED, reason);
         };

@@ -2,10 +2,10 @@ package io.genericark.kithost.host;
 
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.kithost.supervision.ServiceProcesses;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
 import io.genericark.process.ProcessStat;
-import io.genericark.process.ProcessTable;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,12 +35,8 @@ final class StoppedProcesses {
         }
         byTag.put(action.tag(), stopped);
         action.warn("recover has left stopped processes, which may still take requests and never answer them: "
-                + stopped.stream().map(StoppedProcesses::name).collect(Collectors.joining(", "))
+                + String.join(", ", ServiceProcesses.names(stopped))
                 + ". Next, on " + action.node() + ": kill -KILL "
                 + stopped.stream().map(String::valueOf).collect(Collectors.joining(" ")));
-    }
-
-    private static String name(long pid) {
-        return ProcessTable.read(pid).map(ProcessTable.Entry::name).orElse("process") + " (" + pid + ")";
     }
 }

@@ -10,7 +10,8 @@
  *   <li>{@code WarmUps}: prepares the kits that resources use in the background, so that the first action is as fast as later ones.
  * </ul>
  *
- * <p>Uses the packages {@code child} (processes), {@code script}, {@code jar} and {@code adapter} (kinds of kits). The node does not use
+ * <p>Uses the packages {@code child} (processes), {@code supervision} and {@code undeclared} (what surrounds a start, stop or check),
+ * {@code script}, {@code jar} and {@code adapter} (kinds of kits). The node does not use
  * this package: it exchanges messages with the process.
  */
 @org.jspecify.annotations.NullMarked

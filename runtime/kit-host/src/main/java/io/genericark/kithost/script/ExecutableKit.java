@@ -16,6 +16,7 @@ import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation.Type;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.child.ActionProcesses;
 import io.genericark.kithost.child.ChildResult;
@@ -25,6 +26,7 @@ import io.genericark.kithost.child.ScriptFault;
 import io.genericark.kithost.lifekeeper.LifeKeeperCommands;
 import io.genericark.kithost.lifekeeper.LifeKeeperPaths;
 import io.genericark.kithost.script.ScriptDescription.ReleaseStep;
+import io.genericark.kithost.supervision.Declaration;
 import io.genericark.process.FileAccess;
 import io.genericark.process.Platform;
 import io.genericark.process.Processes;
@@ -34,12 +36,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
@@ -83,6 +87,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     private ExecutableKit(
             KitDescriptor descriptor,
             Set<Ability> abilities,
+            Declaration declaration,
             Path location,
             Form form,
             Verbs verbs,
@@ -91,6 +96,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         super(
                 descriptor,
                 abilities,
+                declaration,
                 form == Form.DIRECTORY ? location : location.resolveSibling("."),
                 children,
                 ScriptDescription.remote(config));
@@ -116,13 +122,16 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         Path directory = given.toAbsolutePath().normalize();
         Config config = withInfo(directory.resolve("kit.conf"));
         KitDescriptor descriptor = ScriptDescription.read(String.valueOf(directory.getFileName()), config);
-        Set<Ability> abilities = abilities(action -> (action.script() != KitAction.Script.IF_EXECUTABLE
+        Predicate<KitAction> has = action -> (action.script() != KitAction.Script.IF_EXECUTABLE
                         || isProgram(FILES.program(directory, action.word())))
-                && has(directory, action.word()));
+                && has(directory, action.word());
+        Declaration declaration = ScriptDescription.declaration(config, has);
+        Set<Ability> abilities = abilities(declaration.type(), has);
         requireInterpreter(FILES.program(directory, "letgo"));
         return new ExecutableKit(
                 descriptor,
                 ScriptDescription.abilities(config, abilities),
+                declaration,
                 directory,
                 Form.DIRECTORY,
                 Verbs.NONE,
@@ -154,14 +163,13 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         requireInterpreter(file);
         Config config = config(description(file));
         Verbs verbs = Verbs.of(file, config);
+        Predicate<KitAction> has = action ->
+                action.script() == KitAction.Script.ANY_FORM && verbs.of(action).isPresent();
+        Declaration declaration = ScriptDescription.declaration(config, has);
         return new ExecutableKit(
                 ScriptDescription.read(name(file), config, Verbs.KEY),
-                withStandbyCheck(
-                        verbs,
-                        ScriptDescription.abilities(
-                                config,
-                                abilities(action -> action.script() == KitAction.Script.ANY_FORM
-                                        && verbs.of(action).isPresent()))),
+                withStandbyCheck(verbs, ScriptDescription.abilities(config, abilities(declaration.type(), has))),
+                declaration,
                 file,
                 Form.ONE_FILE,
                 verbs,
@@ -172,7 +180,9 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     /** The {@code status} of an init script also finds a copy that was started on a standby, unless it says that of any node. */
     private static Set<Ability> withStandbyCheck(Verbs verbs, Set<Ability> abilities) {
         Set<Ability> all = new HashSet<>(abilities);
-        if (hasStatus(verbs) && !all.contains(Ability.NO_CHECK_AFTER_REMOVE) && !all.contains(Ability.ADDRESS)) {
+        if (hasStatus(verbs)
+                && Collections.disjoint(
+                        all, Set.of(Ability.NO_CHECK_AFTER_REMOVE, Ability.ADDRESS, Ability.EXTERNAL))) {
             all.add(Ability.STANDBY_CHECK);
         }
         return all;
@@ -217,10 +227,9 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     /** A LifeKeeper script has no description, and gets its parameters in one string. It keeps that if it only declares how it stops. */
     private static Config withInfo(Path file) {
         Config config = config(file);
-        boolean isBare = config.hasPath("releaseStep")
-                && config.withoutPath("releaseStep")
-                        .withoutPath("checkAfterRemove")
-                        .isEmpty();
+        boolean isBare = (config.hasPath("releaseStep") || config.hasPath("type"))
+                && Set.of("releaseStep", "checkAfterRemove", "type", "stopSignal", "user")
+                        .containsAll(config.root().keySet());
         return !Files.exists(file) || isBare ? config.withFallback(INFO) : config;
     }
 
@@ -246,7 +255,9 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         ctx.parameters().asTexts().forEach((name, text) -> variables.put(ActionProcesses.variable(name), text));
         try {
             for (KitAction needed : List.of(action, KitAction.REMOVE)) {
-                Processes.CURRENT.requirePassable(argv(needed, ctx), variables);
+                if (declaration().has(needed)) {
+                    Processes.CURRENT.requirePassable(argv(needed, ctx), variables);
+                }
             }
         } catch (IOException e) {
             throw new ScriptFault(
@@ -264,10 +275,15 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
 
     /** An init script needs a {@code status} for it: without one, a stop that fails could never be cleared. */
     public boolean hasReleaseStep() {
-        return hasProgram(location, "letgo")
-                || (hasStatus(verbs)
-                        ? releaseStep != ReleaseStep.NONE && !Platform.isWindows()
-                        : releaseStep == ReleaseStep.REMOVE);
+        if (hasProgram(location, "letgo")) {
+            return true;
+        } else if (isDeclared()) {
+            return declaration().has(KitAction.REMOVE)
+                    && (declaration().type() == Type.MANAGED || releaseStep == ReleaseStep.REMOVE);
+        }
+        return hasStatus(verbs)
+                ? releaseStep != ReleaseStep.NONE && !Platform.isWindows()
+                : releaseStep == ReleaseStep.REMOVE;
     }
 
     /** Registers {@code letgo}, the {@code stop} of an init script, or {@code remove}. Each runs the files of this version of the kit. */
@@ -277,7 +293,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
             ctx.letGo(LetGoStep.of(step.toString(), "-t", ctx.tag(), "-i", ctx.id()));
         } else if (hasReleaseStep() && ctx instanceof HostContext host) {
             ctx.letGo(
-                    hasStatus(verbs)
+                    hasStatus(verbs) && !Platform.isWindows()
                             ? InitScriptRelease.step(location, host)
                             : RemoveAsReleaseStep.of(argv(KitAction.REMOVE, ctx), host));
         }
@@ -384,7 +400,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
             case Health.Healthy _, Health.Drifted _ ->
                 List.of(new Finding(
                         Severity.ERROR, "status of " + name(location) + " reports it running", "", location + " stop"));
-            case Health.Failed _ -> List.of();
+            case Health.Failed _, Health.Stopped _ -> List.of();
             case Health.Unknown(String why) ->
                 throw new KitException(KitException.Kind.INDETERMINATE, "status cannot tell", why, "");
             case Health.Unanswered(String why) ->
@@ -430,7 +446,9 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
             return Health.unknown(
                     describe(action, result) + ", but the service's processes run. " + adviceOnExitCode3());
         }
-        if (NOT_RUNNING.contains(result.exitCode())) {
+        if (declaration().type() == Type.MANAGED && result.exitCode() == STOPPED) {
+            return Health.stopped(describe(action, result));
+        } else if (NOT_RUNNING.contains(result.exitCode())) {
             foundNoService(ctx);
         }
         return result.succeeded() ? healthy(result) : Health.failed(describe(action, result));

@@ -16,6 +16,7 @@ import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Warmable;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation.Type;
 import io.genericark.kithost.calls.HasNeeds;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.HostFunctions;
@@ -23,6 +24,7 @@ import io.genericark.kithost.calls.Needs;
 import io.genericark.kithost.child.ActionProcesses;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.script.ReturnedValues.Report;
+import io.genericark.kithost.supervision.Declaration;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -31,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -56,9 +59,10 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
             Children children,
             KitDescriptor descriptor,
             Set<Ability> abilities,
+            Declaration declaration,
             Needs needs,
             boolean remote) {
-        super(descriptor, abilities, directory, children, remote);
+        super(descriptor, abilities, declaration, directory, children, remote);
         this.file = file;
         this.needs = needs;
     }
@@ -83,16 +87,18 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         if (KitAction.ofScript(action -> functions.contains(action.word())).isEmpty() && kit.isMissingNode()) {
             return Optional.empty();
         }
+        Config config = kit.isObject() ? ConfigFactory.parseString(kit.toString()) : ConfigFactory.empty();
+        Predicate<KitAction> has = action -> functions.contains(action.word());
+        Declaration declaration = ScriptDescription.declaration(config, has);
         Set<Ability> abilities;
         try {
-            abilities = abilities(action -> functions.contains(action.word()));
+            abilities = abilities(declaration.type(), has);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     e.getMessage() + ". Next: define each as a function of ctx, and in a module export it;"
                             + " or to run the file as a program, remove the extension from its name",
                     e);
         }
-        Config config = kit.isObject() ? ConfigFactory.parseString(kit.toString()) : ConfigFactory.empty();
         if (kit.has("python")
                 && !(file instanceof SystemPythonFile
                         && kit.path("python").asString("").equals("system"))) {
@@ -111,6 +117,7 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
                 children,
                 ScriptDescription.read(name, config),
                 ScriptDescription.abilities(config, abilities),
+                declaration,
                 ScriptDescription.needs(config),
                 ScriptDescription.remote(config)));
     }
@@ -145,6 +152,7 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         switch (ReturnedValues.report(answer.path("value"), host.history())) {
             case Report.Success() -> {}
             case Report.Failure(String what) -> reportFailure(action, ctx, action.word() + " returned " + what);
+            case Report.Accident _ when isDeclared() -> {} // as in: restore = (ctx) => ctx.spawn(...)
             case Report.Accident(String what) ->
                 ctx.warn(action.word() + " returned " + what + ", which is no exit code and is ignored. Next: make "
                         + action.word() + " of kit " + descriptor().name() + " return nothing");
@@ -200,7 +208,12 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
                     .isPresent()) {
                 foundNoService(ctx);
             }
-            return ReturnedValues.health(value, host.history());
+            Health health = ReturnedValues.health(value, host.history());
+            return declaration().type() == Type.MANAGED
+                            && health instanceof Health.Failed(String reason)
+                            && ReturnedValues.hasExitCode(value, STOPPED)
+                    ? Health.stopped(reason)
+                    : health;
         } catch (KitException e) {
             Health health = ScriptError.health(e)
                     .filter(_ -> isCheckLocal() && !host.hasAskedElsewhere())

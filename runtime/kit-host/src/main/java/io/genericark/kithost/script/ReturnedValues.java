@@ -100,6 +100,12 @@ final class ReturnedValues {
         return value.path("ok").isBoolean() && value.has("exitCode");
     }
 
+    /** Whether the value is this exit code, or the result of a program that has ended with it. */
+    static boolean hasExitCode(JsonNode value, int code) {
+        JsonNode number = isProgram(value) ? value.path("exitCode") : value;
+        return number.isInt() && number.asInt() == code;
+    }
+
     static Health health(JsonNode value, CallHistory calls) {
         if (value.isBoolean()) {
             return value.asBoolean()
@@ -127,13 +133,14 @@ final class ReturnedValues {
             case "healthy" -> warning.isEmpty() ? Health.healthy() : Health.healthy(warning);
             case "drifted" -> Health.drifted(reason.isEmpty() ? "quickCheck returned drifted, no reason" : reason);
             case "failed" -> Health.failed(reason.isEmpty() ? "quickCheck returned failed, no reason" : reason);
+            case "stopped" -> Health.stopped(reason);
             case "unanswered" ->
                 Health.unanswered(reason.isEmpty() ? "quickCheck returned unanswered, no reason" : reason);
             case "unknown" -> Health.unknown(reason.isEmpty() ? "quickCheck returned unknown, no reason" : reason);
             default ->
                 Health.unknown("quickCheck returned " + (value.isMissingNode() ? "nothing" : value)
                         + "; it must return true, false or {health: 'healthy' | 'drifted' | 'failed' |"
-                        + " 'unanswered' | 'unknown', reason}");
+                        + " 'stopped' | 'unanswered' | 'unknown', reason}");
         };
     }
 

@@ -6,10 +6,14 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueType;
 import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
+import io.genericark.api.DaemonKit.StopSignal;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation.Type;
 import io.genericark.kithost.calls.Needs;
+import io.genericark.kithost.supervision.Declaration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +21,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +31,9 @@ import java.util.stream.Stream;
  * Parses the description of a script: {@code kit.conf} of a directory, or the {@code kit} object in a file of functions.
  *
  * <pre>
+ * type     = daemon
+ * stopSignal = TERM
+ * user     = shop
  * summary  = "a web server"
  * version  = "1.0"
  * needs    = [exec, network]
@@ -51,6 +60,9 @@ final class ScriptDescription {
 
     private static final Set<String> KEYS = Set.of(
             "name",
+            "type",
+            "stopSignal",
+            "user",
             "summary",
             "version",
             "timeouts",
@@ -70,19 +82,19 @@ final class ScriptDescription {
     private static final Set<String> PARAMETER =
             Set.of("type", "default", "min", "max", "values", "required", "live", "help");
 
-    private static final List<Declaration> DECLARATIONS = List.of(
-            new Declaration("checkAfterRemove", true, Ability.CHECK_AFTER_REMOVE),
-            new Declaration("checkAfterRemove", false, Ability.NO_CHECK_AFTER_REMOVE),
-            new Declaration("remote", true, Ability.NO_CHECK_AFTER_REMOVE),
-            new Declaration("synchronous", false, Ability.ASYNCHRONOUS_ONLY),
-            new Declaration("address", true, Ability.ADDRESS),
-            new Declaration("mount", true, Ability.MOUNT),
-            new Declaration("exclusiveDisk", true, Ability.EXCLUSIVE_DISK),
-            new Declaration("linuxOnly", true, Ability.LINUX_ONLY),
-            new Declaration("standalonePreflight", true, Ability.STANDALONE_PREFLIGHT));
+    private static final List<Flag> FLAGS = List.of(
+            new Flag("checkAfterRemove", true, Ability.CHECK_AFTER_REMOVE),
+            new Flag("checkAfterRemove", false, Ability.NO_CHECK_AFTER_REMOVE),
+            new Flag("remote", true, Ability.NO_CHECK_AFTER_REMOVE),
+            new Flag("synchronous", false, Ability.ASYNCHRONOUS_ONLY),
+            new Flag("address", true, Ability.ADDRESS),
+            new Flag("mount", true, Ability.MOUNT),
+            new Flag("exclusiveDisk", true, Ability.EXCLUSIVE_DISK),
+            new Flag("linuxOnly", true, Ability.LINUX_ONLY),
+            new Flag("standalonePreflight", true, Ability.STANDALONE_PREFLIGHT));
 
     /** The flag, and its value, by which a script declares an ability that has no action. */
-    private record Declaration(String key, boolean value, Ability ability) {}
+    private record Flag(String key, boolean value, Ability ability) {}
 
     /** The value of the key {@code releaseStep}. */
     enum ReleaseStep {
@@ -154,7 +166,7 @@ final class ScriptDescription {
     static Set<Ability> abilities(Config config, Set<Ability> ofActions) {
         try {
             Set<Ability> abilities = new HashSet<>(ofActions);
-            for (Declaration each : DECLARATIONS) {
+            for (Flag each : FLAGS) {
                 if (config.hasPath(each.key()) && config.getBoolean(each.key()) == each.value()) {
                     abilities.add(each.ability());
                 }
@@ -167,6 +179,13 @@ final class ScriptDescription {
             if (releaseStep(config) == ReleaseStep.NONE) {
                 abilities.add(Ability.NOTHING_TO_RELEASE);
             }
+            abilities.addAll(
+                    switch (serviceType(config)) {
+                        case UNDECLARED -> Set.<Ability>of();
+                        case DAEMON -> Set.of(Ability.DAEMON, Ability.QUICK_CHECK, Ability.RECOVER); // ark has its own
+                        case MANAGED -> Set.of(Ability.MANAGED);
+                        case EXTERNAL -> Set.of(Ability.EXTERNAL);
+                    });
             return abilities;
         } catch (ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
@@ -189,6 +208,61 @@ final class ScriptDescription {
                 throw new IllegalArgumentException(
                         where(config) + "releaseStep '" + other + "' is unknown; use remove or none");
         };
+    }
+
+    /**
+     * Returns what the kit declares about its service.
+     *
+     * @param has whether the kit has a function or file for an action
+     * @throws IllegalArgumentException when a value is unknown, or does not fit the type
+     */
+    static Declaration declaration(Config config, Predicate<KitAction> has) {
+        Type type = serviceType(config);
+        for (String key : List.of("stopSignal", "user")) {
+            if (type != Type.DAEMON && config.hasPath(key)) {
+                throw new IllegalArgumentException(
+                        where(config) + key + " is for daemons; declare type = daemon, or delete it");
+            }
+        }
+        if (type == Type.MANAGED && releaseStep(config) == ReleaseStep.NONE) {
+            throw new IllegalArgumentException(
+                    where(config)
+                            + "type = managed needs a release step; if nothing on the node has to end, declare type = external");
+        } else if (type == Type.DAEMON && has.test(KitAction.FOLLOW)) {
+            throw new IllegalArgumentException(
+                    where(config)
+                            + "ark would stop the standby of a daemon before its restore; a kit that replicates needs type = managed");
+        }
+        return new Declaration(
+                type,
+                stopSignal(config),
+                config.hasPath("user") ? Optional.of(String.valueOf(config.getAnyRef("user"))) : Optional.empty(),
+                Declaration.OPTIONAL.stream().filter(has).collect(Collectors.toUnmodifiableSet()));
+    }
+
+    /** @throws IllegalArgumentException when the value is unknown */
+    static Type serviceType(Config config) {
+        if (!config.hasPath("type")) {
+            return Type.UNDECLARED;
+        }
+        return switch (String.valueOf(config.getAnyRef("type"))) {
+            case "daemon" -> Type.DAEMON;
+            case "managed" -> Type.MANAGED;
+            case "external" -> Type.EXTERNAL;
+            case String other ->
+                throw new IllegalArgumentException(where(config) + "type '" + other
+                        + "' is unknown; use daemon if restore starts the service's processes, managed if another program"
+                        + " keeps the service, or external if nothing on the node has to end");
+        };
+    }
+
+    private static StopSignal stopSignal(Config config) {
+        String name = config.hasPath("stopSignal") ? String.valueOf(config.getAnyRef("stopSignal")) : "TERM";
+        return Arrays.stream(StopSignal.values())
+                .filter(signal -> name.equalsIgnoreCase(signal.name()) || name.equalsIgnoreCase("SIG" + signal))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(where(config) + "stopSignal '" + name
+                        + "' is unknown; use one of " + Arrays.toString(StopSignal.values())));
     }
 
     private static ActionTimeouts timeouts(Config config) {

@@ -16,10 +16,12 @@ import io.genericark.api.RecoveryKit;
 import io.genericark.api.Replicable;
 import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation.Type;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.LocalCheck;
 import io.genericark.kithost.child.ActionProcesses;
 import io.genericark.kithost.child.Children;
+import io.genericark.kithost.supervision.Declaration;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -44,13 +46,18 @@ abstract class ScriptKit
                 NodeCheck,
                 MovePreparation,
                 ComparedFiles,
-                LocalCheck {
+                LocalCheck,
+                Declaration.Source {
 
     /** The exit codes for a stopped service: 3 of init scripts and {@code systemctl}, and 7 of OCF agents and of curl without a connection. */
     static final Set<Integer> NOT_RUNNING = Set.of(3, 7);
 
+    /** The exit code by which the check of a managed kit answers <i>stopped</i>, as the {@code status} of an init script does. */
+    static final int STOPPED = 3;
+
     private final KitDescriptor descriptor;
     private final Set<Ability> abilities;
+    private final Declaration declaration;
     private final Path directory;
     private final Children children;
     private final boolean remote;
@@ -61,9 +68,16 @@ abstract class ScriptKit
      * @param directory the working directory of its processes
      * @param remote whether its checks ask AWS or another machine
      */
-    ScriptKit(KitDescriptor descriptor, Set<Ability> abilities, Path directory, Children children, boolean remote) {
+    ScriptKit(
+            KitDescriptor descriptor,
+            Set<Ability> abilities,
+            Declaration declaration,
+            Path directory,
+            Children children,
+            boolean remote) {
         this.descriptor = descriptor;
         this.abilities = Set.copyOf(abilities);
+        this.declaration = declaration;
         this.directory = directory;
         this.children = children;
         this.remote = remote;
@@ -89,20 +103,27 @@ abstract class ScriptKit
     void requireStartable(KitAction action, KitContext ctx) throws KitException {}
 
     /**
-     * Fails an action that has not thrown its failure. The kit's check may overrule that, because such a kit often means no
-     * failure: its program has found the service already running, or already stopped.
+     * Fails an action that has not thrown its failure. The check of an undeclared kit may overrule that, because such a kit often
+     * means no failure: its program has found the service already running, or already stopped.
      */
     final void reportFailure(KitAction action, KitContext ctx, String reason) throws KitException {
         boolean isChecked = action == KitAction.RESTORE || action == KitAction.RECOVER || action == KitAction.REMOVE;
-        if (!isChecked || !abilities.contains(Ability.QUICK_CHECK) || !(ctx instanceof HostContext host)) {
+        if (!isChecked
+                || isDeclared()
+                || !abilities.contains(Ability.QUICK_CHECK)
+                || !(ctx instanceof HostContext host)) {
             throw new KitException(KitException.Kind.BROKEN, reason, "", "");
         }
         host.reportFailure(reason);
     }
 
-    /** Notes that a check has found the service stopped, and not just sick. */
-    static void foundNoService(KitContext ctx) {
-        if (ctx instanceof HostContext host) {
+    final boolean isDeclared() {
+        return declaration.type() != Type.UNDECLARED;
+    }
+
+    /** Notes a sign that the service of an undeclared kit is stopped, and not just sick. A declared kit says that itself. */
+    final void foundNoService(KitContext ctx) {
+        if (!isDeclared() && ctx instanceof HostContext host) {
             host.foundNoService();
         }
     }
@@ -113,17 +134,19 @@ abstract class ScriptKit
     /**
      * Returns the abilities of a kit with these functions or files.
      *
-     * @throws IllegalArgumentException when it has no restore or no remove, unless it only shuts nodes down or checks them
+     * @throws IllegalArgumentException when it lacks an action that its type needs, unless it only shuts nodes down or checks them
      */
-    static Set<Ability> abilities(Predicate<KitAction> has) {
+    static Set<Ability> abilities(Type type, Predicate<KitAction> has) {
+        boolean needsRemove = type == Type.UNDECLARED || type == Type.MANAGED;
         List<String> missing = List.of(KitAction.RESTORE, KitAction.REMOVE).stream()
+                .filter(action -> needsRemove || action == KitAction.RESTORE)
                 .filter(has.negate())
                 .map(KitAction::word)
                 .toList();
         if (!missing.isEmpty()
                 && !(missing.size() == 2 && (has.test(KitAction.FENCE) || has.test(KitAction.NODE_CHECK)))) {
-            throw new IllegalArgumentException(
-                    String.join(" and ", missing) + " is missing; every kit needs restore and remove");
+            throw new IllegalArgumentException(String.join(" and ", missing)
+                    + " is missing; every kit needs restore, and remove unless its type is daemon or external");
         }
         EnumSet<Ability> abilities = EnumSet.noneOf(Ability.class);
         KitAction.ofScript(has).forEach(action -> action.ability().ifPresent(abilities::add));
@@ -138,6 +161,11 @@ abstract class ScriptKit
     @Override
     public final Set<Ability> abilities() {
         return abilities;
+    }
+
+    @Override
+    public final Declaration declaration() {
+        return declaration;
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation.Type;
 import io.genericark.text.SourceCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +53,16 @@ record Verbs(
      */
     static Verbs of(Path file, Config description) {
         if (description.hasPath(KEY)) {
-            return new Verbs(declared(description.getValue(KEY)), true, false, false, Optional.empty());
+            return new Verbs(
+                    declared(description.getValue(KEY), ScriptDescription.serviceType(description)),
+                    true,
+                    false,
+                    false,
+                    Optional.empty());
+        } else if (description.hasPath("type")) {
+            throw new IllegalArgumentException(description.origin().description()
+                    + ": a single file that declares its type must also say which first arguments it understands; add, for"
+                    + " example, verbs = [restore, quickCheck], or verbs = init for " + INIT);
         }
         try {
             SourceCode code = SourceCode.read(file);
@@ -65,13 +75,14 @@ record Verbs(
         }
     }
 
-    private static List<String> declared(ConfigValue value) {
+    private static List<String> declared(ConfigValue value, Type type) {
+        int needed = type == Type.DAEMON || type == Type.EXTERNAL ? 1 : 2;
         Object said = value.unwrapped();
         for (List<String> all : List.of(ARK, INIT)) {
             if (said.equals(declaration(all))) {
                 return all;
             }
-            if (said instanceof List<?> some && all.containsAll(some) && some.containsAll(all.subList(0, 2))) {
+            if (said instanceof List<?> some && all.containsAll(some) && some.containsAll(all.subList(0, needed))) {
                 return all.stream().filter(some::contains).toList();
             }
         }

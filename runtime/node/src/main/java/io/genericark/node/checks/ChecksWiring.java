@@ -48,6 +48,7 @@ public record ChecksWiring(ReadinessScheduler readiness, ResourceProbes probes) 
         var local = new LocalChecks(self, port, kitHosts::mayRunHere, node.clocks()::bootNanos);
         node.every(LocalChecks.TICK, "local checks", local::tick);
         node.problems().askLocalChecks(local::tags);
+        node.problems().ask(local::problems);
         var unknown = new UnknownChecks(self, node.clocks()::bootNanos);
         node.problems().ask(() -> unknown.problems(node.state()));
         var data = new DataMonitor(self, port);

@@ -4,11 +4,15 @@ import io.genericark.api.Ability;
 import io.genericark.core.kit.KitTrait;
 import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.StopContract;
+import io.genericark.core.resource.StopContract.Proof;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.KitTraits;
+import io.genericark.core.stop.StopContracts;
 import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Observation;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,7 +46,7 @@ record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit, bo
 
     /** The standby check of an agent or an init script is its quickCheck, which may pass for a stopped service, or start it. */
     private boolean isBlind() {
-        return tracking.check() == Tracking.Check.PROMISED && !tracking.mayProbe(policy()) && !readsMountTable();
+        return tracking.check() == Tracking.Check.PROMISED && contract().proof() == Proof.NONE && !readsMountTable();
     }
 
     /** A node of version 0.5.0 distrusts such a check if its first start has found the disk mounted by hand. */
@@ -54,7 +58,7 @@ record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit, bo
     boolean trustsStandbyCheck() {
         if (tracking.isKnown()) {
             return tracking.check() != Tracking.Check.PROMISED
-                    || tracking.findsLocalCopy(policy())
+                    || contract().proof() == Proof.LOCAL
                     || readsMountTable();
         }
         return isDeclared() || mounts || (isAdapter() && !isAgent());
@@ -66,7 +70,7 @@ record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit, bo
     }
 
     boolean trustsQuickCheck() {
-        return tracking.isKnown() ? tracking.findsLocalCopy(policy()) : isDeclared();
+        return tracking.isKnown() ? contract().proof() == Proof.LOCAL : isDeclared();
     }
 
     /** Whether its standby check also has errors for a replica that is down or damaged, as that of DRBD has. */
@@ -76,11 +80,18 @@ record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit, bo
 
     /** Whether a stopped service lets the check time out. */
     boolean isSilentWhenStopped() {
-        return tracking.whenStopped() == Tracking.Answer.UNANSWERED;
+        return contract().isSilentWhenStopped();
     }
 
     private boolean isDeclared() {
-        return policy() == CheckAfterRemove.AUTO ? has(Ability.CHECK_AFTER_REMOVE) : policy() == CheckAfterRemove.ON;
+        return policy() == CheckAfterRemove.AUTO
+                ? kit.filter(info -> Observation.Check.declaredBy(info.abilities()) == Observation.Check.DECLARED_ON)
+                        .isPresent()
+                : policy() == CheckAfterRemove.ON;
+    }
+
+    private StopContract contract() {
+        return StopContracts.of(resource, tracking);
     }
 
     private boolean isAdapter() {

@@ -44,7 +44,14 @@ final class KitActions {
             case UNSUPPORTED -> ActionResult.Outcome.UNSUPPORTED;
         };
         return new ActionResult(
-                outcome, finished.reason(), finished.warning(), tracking(finished), gaveWay(finished.outcome()));
+                outcome,
+                finished.reason(),
+                finished.warning(),
+                tracking(finished),
+                gaveWay(finished.outcome()),
+                finished.observation()
+                        .map(seen -> ActionResult.Detail.valueOf(seen.detail().name()))
+                        .orElse(ActionResult.Detail.NONE));
     }
 
     private static ActionResult.GaveWay gaveWay(Outcome outcome) {
@@ -61,7 +68,9 @@ final class KitActions {
                         seen.hasReleaseSteps(),
                         Tracking.Check.valueOf(seen.check().name()),
                         Tracking.Answer.valueOf(seen.whenStopped().name()),
-                        seen.hasNothingToRelease()))
+                        seen.hasNothingToRelease(),
+                        Tracking.Type.valueOf(seen.type().name()),
+                        seen.lacksOwnHome()))
                 .orElse(Tracking.UNKNOWN);
     }
 }

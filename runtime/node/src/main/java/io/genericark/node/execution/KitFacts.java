@@ -16,12 +16,14 @@ import io.genericark.core.replication.Standby;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.StopContract;
 import io.genericark.core.rules.candidates.Patience;
 import io.genericark.core.rules.scheduler.PlannedMoves;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeAddress;
+import io.genericark.core.stop.StopContracts;
 import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.Observation;
@@ -85,6 +87,7 @@ final class KitFacts {
     static CheckFacts check(ClusterState state, Resource resource) {
         var policy = resource.policy().checkAfterRemove();
         var tracking = state.trackingOf(resource.tag());
+        var contract = StopContracts.of(resource, tracking);
         var placement = state.placementOf(resource.tag());
         var isLastOwnerLost = Optional.ofNullable(state.lastOwners().get(resource.tag()))
                 .filter(last -> last.ending() == LastOwner.Ending.FAILED
@@ -94,7 +97,7 @@ final class KitFacts {
         return new CheckFacts(
                 CheckFacts.Policy.valueOf(policy.name()),
                 Observation.Answer.valueOf(tracking.whenStopped().name()),
-                isLastOwnerLost && tracking.mayOutlastRelease() && tracking.findsLocalCopy(policy));
+                isLastOwnerLost && contract.mayOutlastNode() && contract.proof() == StopContract.Proof.LOCAL);
     }
 
     /** A node on which the resource has failed removes it, unless that node is lost first. */

@@ -4,7 +4,9 @@ import io.genericark.codec.Codec;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Tracking;
+import io.genericark.core.stop.StopContracts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.process.FileAccess;
 import java.io.IOException;
@@ -40,7 +42,8 @@ final class StartedResources {
         }
 
         private boolean needsFile() {
-            return !tracking.isKnown() || tracking.mayOutlastRelease();
+            return !tracking.isKnown()
+                    || StopContracts.of(CheckAfterRemove.AUTO, tracking).mayOutlastNode();
         }
     }
 

@@ -11,9 +11,10 @@ import io.genericark.core.node.resources.StrayRule.Contact;
 import io.genericark.core.node.resources.StrayRule.Verdict;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.resource.Tracking;
+import io.genericark.core.resource.StopContract.Proof;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
+import io.genericark.core.stop.StopContracts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.node.execution.StartedResources.Started;
@@ -143,12 +144,13 @@ final class StrayCopies {
             return;
         }
         var seen = KitActions.tracking(answer);
-        var isSilentWhenStopped = copy.tracking().whenStopped() == Tracking.Answer.UNANSWERED;
+        var isSilentWhenStopped = StopContracts.of(resource, copy.tracking()).isSilentWhenStopped();
         var isHealthy = answer.outcome() == Outcome.HEALTHY || answer.outcome() == Outcome.DRIFTED;
         search.dueNanos = now + CHECK_EVERY.toNanos();
         search.mayRun = answer.outcome() != Outcome.FAILED
                 && !(answer.outcome() == Outcome.UNANSWERED && isSilentWhenStopped)
-                && !(seen.isKnown() && !seen.mayProbe(resource.policy().checkAfterRemove())); // the kit has been edited
+                && !(seen.isKnown()
+                        && StopContracts.of(resource, seen).proof() == Proof.NONE); // the kit has been edited
         if (!search.mayRun) {
             started.forget(copy.tag());
         } else if (isHealthy && verdict == Verdict.REMOVE && search.removes < MOST_REMOVES) {

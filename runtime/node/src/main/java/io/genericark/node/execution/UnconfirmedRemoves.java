@@ -8,8 +8,11 @@ import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.CheckAfterRemove;
+import io.genericark.core.resource.StopContract.Proof;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.stop.StopContracts;
+import io.genericark.core.stop.undeclared.Inference;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.Outcome;
 import java.time.Duration;
@@ -52,7 +55,8 @@ final class UnconfirmedRemoves {
     }
 
     private static boolean staysHealthy(Tracking tracking) {
-        return tracking.whenStopped() == Tracking.Answer.HEALTHY && !tracking.isDecided(CheckAfterRemove.AUTO);
+        return Inference.hasPassedWhenStopped(tracking)
+                && !StopContracts.of(CheckAfterRemove.AUTO, tracking).isCheckDeclared();
     }
 
     private static boolean isUnexpected(Outcome outcome, Tracking.Answer whenStopped) {
@@ -67,10 +71,10 @@ final class UnconfirmedRemoves {
             if (resource == null) {
                 return true;
             }
-            var policy = resource.policy().checkAfterRemove();
             return staysHealthy(entry.tracking())
-                    ? state.trackingOf(resource.tag()).isDecided(policy)
-                    : !entry.tracking().mayProbe(policy);
+                    ? StopContracts.of(resource, state.trackingOf(resource.tag()))
+                            .isCheckDeclared()
+                    : StopContracts.of(resource, entry.tracking()).proof() == Proof.NONE;
         });
         var moved = entries.values().stream()
                 .filter(entry ->

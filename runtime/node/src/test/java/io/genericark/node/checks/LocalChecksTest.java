@@ -64,11 +64,11 @@ class LocalChecksTest implements StrictCheckPort {
         apply(new Command.CreateResource(
                 Resource.of(SHOP, "shop", "shop", new TreeMap<>()).withPriorities(new TreeMap<>(Map.of(A, 1, B, 2)))));
         apply(new Command.Restore(SHOP, A));
-        inService(Processes.NONE, Answer.FAILED);
+        inService(Processes.NONE, Check.DECLARED_ON, Answer.FAILED);
     }
 
-    private void inService(Processes processes, Answer whenStopped) {
-        var tracking = new Tracking(processes, false, Check.UNDECLARED, whenStopped);
+    private void inService(Processes processes, Check check, Answer whenStopped) {
+        var tracking = new Tracking(processes, false, check, whenStopped);
         var epoch = state.placementOf(SHOP).epoch();
         apply(new Command.Report(A, 1, epoch, SHOP, ResourceState.ISP, Message.EMPTY, 0, tracking, 0));
     }
@@ -110,6 +110,29 @@ class LocalChecksTest implements StrictCheckPort {
     }
 
     @Test
+    void aCheckThatFailsAndThenPassesIsReportedUntilItIsTakenOutOfUse() throws InterruptedException {
+        pass(MINUTE);
+        assertThat(checks.problems()).isEmpty();
+
+        outcome = Outcome.HEALTHY;
+        pass(Duration.ofHours(1));
+        assertThat(checks.problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.title().text()).contains("shop"));
+
+        inService(Processes.NONE, Check.DECLARED_OFF, Answer.FAILED);
+        assertThat(checks.problems()).isEmpty();
+    }
+
+    @Test
+    void aCheckThatPassesFromTheBeginningSeesSomethingSharedAndIsNoProblem() throws InterruptedException {
+        outcome = Outcome.HEALTHY;
+        pass(MINUTE);
+
+        assertThat(checks.problems()).isEmpty();
+    }
+
+    @Test
     void aCheckThatCannotTellShowsNothing() throws InterruptedException {
         outcome = Outcome.UNKNOWN;
         pass(MINUTE);
@@ -132,11 +155,18 @@ class LocalChecksTest implements StrictCheckPort {
         assertThat(checks.tags()).isEmpty();
     }
 
-    /** A check that is not trusted may start the service. */
+    /** A check that is not declared may start the service, or raise an alarm. */
     @ParameterizedTest
-    @CsvSource({"SEEN, FAILED", "NONE, NOT_ASKED", "NONE, HEALTHY", "NONE, UNANSWERED"})
-    void noOtherCheckIsCalledOnAStandby(Processes processes, Answer whenStopped) throws InterruptedException {
-        inService(processes, whenStopped);
+    @CsvSource({
+        "SEEN, DECLARED_ON, FAILED",
+        "NONE, DECLARED_ON, HEALTHY",
+        "NONE, DECLARED_ON, UNANSWERED",
+        "NONE, UNDECLARED, FAILED",
+        "NONE, UNDECLARED, NOT_ASKED"
+    })
+    void noOtherCheckIsCalledOnAStandby(Processes processes, Check check, Answer whenStopped)
+            throws InterruptedException {
+        inService(processes, check, whenStopped);
         pass(MINUTE);
 
         assertThat(asked).isZero();

@@ -174,8 +174,8 @@ class StrayCopiesTest {
         placeOnB(new LastOwner(B, LastOwner.Ending.NOT_YET, 0, declared(Tracking.Answer.FAILED)), Placement.NONE);
         assertThat(problemsAfter(20, Contact.LEASE)).hasSize(1);
 
-        var record =
-                new Tracking(Tracking.Processes.NONE, false, Tracking.Check.DECLARED_ON, Tracking.Answer.FAILED, true);
+        var record = new Tracking(Tracking.Processes.NONE, false, Tracking.Check.DECLARED_ON, Tracking.Answer.FAILED)
+                .withHasNothingToRelease(true);
         placeOnB(new LastOwner(B, LastOwner.Ending.NOT_YET, 0, record), Placement.NONE);
 
         assertThat(problemsAfter(20, Contact.LEASE)).isEmpty();

@@ -12,8 +12,11 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.health.ClusterProblems;
+import io.genericark.core.health.Problem;
 import io.genericark.core.health.StorageProblems;
+import io.genericark.core.health.TrackingProblems;
 import io.genericark.core.node.QuorumLoss;
+import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.process.Platform;
 import io.genericark.shell.command.cluster.DefinitionFile;
@@ -118,7 +121,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
     public Integer call() throws InterruptedException {
         if (rehearsal.isAsked()) {
             allowOnly("--deep", ARGUMENT, "--deep", "--last", "--accept", "--timeout");
-            return withStorageAdvice(rehearsal.run(ark(), subject == null ? null : tag()));
+            return withAdvice(rehearsal.run(ark(), subject == null ? null : tag()));
         }
         if (Stream.of("--last", "--accept", "--timeout")
                 .anyMatch(spec().commandLine().getParseResult()::hasMatchedOption)) {
@@ -134,18 +137,26 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         if (store != null || timing != null || config != null || isDefinition()) {
             throw missing(subject == null ? "FILE" : "--aws", "ark doctor --aws FILE");
         }
-        return subject == null ? allResources() : withStorageAdvice(new ResourceChecks(ark(), node, tag()).preflight());
+        return subject == null ? allResources() : withAdvice(new ResourceChecks(ark(), node, tag()).preflight());
     }
 
     /** Adds what no kit can see, because it follows from the definition. It does not affect the exit code. */
-    private int withStorageAdvice(Exit exit) throws InterruptedException {
+    private int withAdvice(Exit exit) throws InterruptedException {
         var state = snapshot().state();
-        Stream.concat(StorageProblems.missingDependencies(state), StorageProblems.unprotectedDisks(state))
+        adviceOnDefinition(state)
                 .filter(problem -> subject == null
                         || Hierarchies.of(state, tag()).members().contains(new Tag(problem.subject())))
                 .forEach(problem ->
                         printErr(problem.severity() == Severity.INFO ? "note: {}" : "warning: {}", problem.message()));
         return exit.code();
+    }
+
+    private static Stream<Problem> adviceOnDefinition(ClusterState state) {
+        return Stream.of(
+                        StorageProblems.missingDependencies(state),
+                        StorageProblems.unprotectedDisks(state),
+                        TrackingProblems.proposals(state))
+                .flatMap(problems -> problems);
     }
 
     private boolean isDefinition() {
@@ -302,11 +313,9 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
             MachineCheck.clock().or(MachineCheck::clockAtBoot).ifPresent(local::add);
             local.addAll(MachineCheck.restrictions(here));
         }
-        var ofCluster = Stream.of(
+        var ofCluster = Stream.concat(
                         ClusterProblems.notes(snapshot.view(), snapshot.knowledge()).stream(),
-                        StorageProblems.missingDependencies(snapshot.state()),
-                        StorageProblems.unprotectedDisks(snapshot.state()))
-                .flatMap(problems -> problems)
+                        adviceOnDefinition(snapshot.state()))
                 .distinct();
         return Stream.concat(
                         ofCluster.map(ProblemRow::of),

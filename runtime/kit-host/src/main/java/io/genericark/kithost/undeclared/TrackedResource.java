@@ -1,4 +1,4 @@
-package io.genericark.kithost.tracking;
+package io.genericark.kithost.undeclared;
 
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.MarkedContext;
@@ -8,8 +8,14 @@ import io.genericark.kitclient.protocol.Observation.Check;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.secrets.Masking;
 import io.genericark.kithost.adapter.ReleaseScript;
+import io.genericark.kithost.supervision.Reply;
+import io.genericark.kithost.supervision.ServiceOutput;
+import io.genericark.process.Account;
 import io.genericark.process.FileAccess;
+import io.genericark.process.MarkedProcesses;
+import io.genericark.process.Platform;
 import io.genericark.process.ProcessMarker;
+import io.genericark.process.ProcessTable;
 import io.genericark.release.Release;
 import io.genericark.release.ReleaseFiles;
 import java.io.IOException;
@@ -17,7 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Observes one resource on this node. Its actions tell it when they begin and end, and it then looks for the resource's processes and release
  * steps. For one action at a time; blocks on the process table and the disk.
  */
-public final class TrackedResource {
+final class TrackedResource {
     private static final Logger LOG = LoggerFactory.getLogger(TrackedResource.class);
 
     /** How long a service may take to come up after its processes have printed to standard error and ended. Some clients print their progress there. */
@@ -36,6 +44,9 @@ public final class TrackedResource {
         REMOVE_FAILED,
         REMOVED
     }
+
+    /** A stop that goes on in the next remove. */
+    record UnfinishedStop(Reply removed, RemainingProcesses processes) {}
 
     private final String tag;
     private final Path file;
@@ -49,12 +60,16 @@ public final class TrackedResource {
     private boolean hadProcessesBeforeCheck;
     private boolean hasSpawned;
     private boolean wasHealthy;
+    private boolean isDeadOrSilent;
+    private boolean lacksOwnHome;
+    private List<ProcessHandle> examinedForHome = List.of();
+    private @Nullable UnfinishedStop unfinishedStop;
     private Stop stop = Stop.NOT_BEGUN;
     private ServiceOutput output = new ServiceOutput();
     private Masking secretsOfStart = new Masking();
 
     /** Reads what was observed earlier. */
-    public TrackedResource(HostSettings settings, String tag, String kit) {
+    TrackedResource(HostSettings settings, String tag, String kit) {
         this.tag = tag;
         Path state = settings.adapters().state();
         String name = FileAccess.CURRENT.nameFor(tag);
@@ -74,45 +89,49 @@ public final class TrackedResource {
         }
     }
 
-    public boolean isOf(String kit) {
+    boolean isOf(String kit) {
         return record.kit().equals(kit);
     }
 
     // ---- starts ---------------------------------------------------------------------------------------------------
 
-    public void beforeRestore() {
+    void beforeRestore() {
         output = new ServiceOutput();
         hasSpawned = false;
         wasHealthy = false;
+        isDeadOrSilent = false;
         stop = Stop.NOT_BEGUN;
         record(record.restoring());
     }
 
     /** A restore or recover has started a process that it did not wait for, which writes to these files. */
-    public synchronized void started(List<Path> outputFiles) {
+    synchronized void started(List<Path> outputFiles) {
         outputFiles.forEach(output::add);
         hasSpawned |= !outputFiles.isEmpty();
         record(record.with(ProcessHistory.STARTED));
     }
 
     /** @param secrets those that the action has used, and that its processes may print */
-    public void afterStart(Masking secrets) {
+    void afterStart(Masking secrets) {
         secretsOfStart = secrets;
-        if (main.search()) {
+        List<ProcessHandle> before = main.known();
+        boolean hasAny = main.search();
+        isDeadOrSilent &= before.containsAll(main.known());
+        if (hasAny) {
             main.known().forEach(process -> output.addOf(process.pid()));
             record(record.with(ProcessHistory.STARTED));
         }
     }
 
     /** What the processes of the last start printed last; empty if nothing, or if that is not known. */
-    public String lastOutput() {
+    String lastOutput() {
         return secretsOfStart.apply(output.lastLines());
     }
 
     // ---- checks ---------------------------------------------------------------------------------------------------
 
     /** Looks before the check, so that a service which dies during the check is not taken for one that runs without its processes. */
-    public void beforeCheck() {
+    void beforeCheck() {
         if (!record.processes().mayHaveAny()) {
             hadProcessesBeforeCheck = false;
             return;
@@ -124,10 +143,13 @@ public final class TrackedResource {
         }
     }
 
-    public void afterCheck(Outcome outcome) {
-        wasHealthy = isHealthy(outcome);
+    void afterCheck(Outcome outcome) {
+        wasHealthy = outcome.isInService();
+        isDeadOrSilent = outcome == Outcome.UNANSWERED || (outcome == Outcome.FAILED && !hadProcessesBeforeCheck);
         stop = Stop.NOT_BEGUN;
+        unfinishedStop = null;
         if (wasHealthy) {
+            examineHome();
             record(
                     hadProcessesBeforeCheck
                             ? record.with(ProcessHistory.SERVING)
@@ -138,35 +160,53 @@ public final class TrackedResource {
         }
     }
 
-    private static boolean isHealthy(Outcome outcome) {
-        return outcome == Outcome.HEALTHY || outcome == Outcome.DRIFTED;
+    /** Waits for a healthy check, because a daemon may give up root only when it is ready. */
+    private void examineHome() {
+        if (!Platform.isWindows() && !main.known().equals(examinedForHome)) {
+            examinedForHome = main.known();
+            lacksOwnHome = examinedForHome.stream().anyMatch(process -> lacksOwnHome(process.pid()));
+        }
+    }
+
+    /** Version 0.5.0 started it without {@code HOME}. A process that has overwritten its environment shows nothing. */
+    private static boolean lacksOwnHome(long pid) {
+        String ours = Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home", ""));
+        return ProcessTable.read(pid)
+                        .filter(entry -> entry.uid() != Account.ownUid())
+                        .isPresent()
+                && MarkedProcesses.valueOf(pid, Release.TAG).isPresent()
+                && MarkedProcesses.valueOf(pid, "HOME").orElse(ours).equals(ours);
+    }
+
+    boolean lacksOwnHome() {
+        return lacksOwnHome;
     }
 
     /** A check has asked AWS, so it may say healthy wherever the service is. */
-    public void checkAskedElsewhere() {
+    void checkAskedElsewhere() {
         record(record.askingElsewhere());
     }
 
     /** Whether the check has answered for the stopped service as it should, or in its present version. */
-    public boolean hasAnswered(String version) {
+    boolean hasAnswered(String version) {
         return hasNoticedAStop()
                 || (record.whenStopped() != Answer.NOT_ASKED && record.version().equals(version));
     }
 
-    public boolean hasNoticedAStop() {
+    boolean hasNoticedAStop() {
         return record.whenStopped() == Answer.FAILED || record.whenStopped() == Answer.UNANSWERED;
     }
 
-    public Answer whenStopped() {
+    Answer whenStopped() {
         return record.whenStopped();
     }
 
-    public void answeredWhenStopped(Answer answer, String version) {
+    void answeredWhenStopped(Answer answer, String version) {
         record(record.answered(answer, version));
     }
 
     /** Takes over the last owner's answer, unless this node has its own. */
-    public void inherit(Answer theirs) {
+    void inherit(Answer theirs) {
         if (record.whenStopped() == Answer.NOT_ASKED && theirs != Answer.UNKNOWN) {
             record(record.answered(theirs, ""));
         }
@@ -176,7 +216,7 @@ public final class TrackedResource {
      * Discards an inconclusive answer if the kit has changed, because an edit may have repaired the check. One that said
      * healthy stays out of use until it is asked again.
      */
-    public void runsVersion(Supplier<String> version) {
+    void runsVersion(Supplier<String> version) {
         if (record.whenStopped() == Answer.UNKNOWN && !record.version().equals(version.get())) {
             record(record.answered(Answer.NOT_ASKED, ""));
         }
@@ -184,26 +224,40 @@ public final class TrackedResource {
 
     // ---- stops ----------------------------------------------------------------------------------------------------
 
-    public void beforeRemove() {
+    void beforeRemove() {
         if (record.processes() == ProcessHistory.UNRECORDED && main.search()) {
             record(record.with(ProcessHistory.SERVING));
         }
         lookForSteps();
     }
 
-    public void afterRemove(Outcome outcome) {
+    /** Whether a remove may have reached a main process that can act on it. */
+    boolean mayBeSaving() {
+        return !isDeadOrSilent;
+    }
+
+    @Nullable
+    UnfinishedStop unfinishedStop() {
+        return unfinishedStop;
+    }
+
+    void setUnfinishedStop(@Nullable UnfinishedStop next) {
+        unfinishedStop = next;
+    }
+
+    void afterRemove(Outcome outcome) {
         stop = outcome == Outcome.OK ? Stop.REMOVED : Stop.REMOVE_FAILED;
     }
 
     /** Learns from the check around a remove. A check that had failed before the remove has noticed nothing by failing again. */
-    public void afterProbe(Outcome outcome, Supplier<String> version) {
+    void afterProbe(Outcome outcome, Supplier<String> version) {
         if (stop == Stop.NOT_BEGUN) {
-            wasHealthy = isHealthy(outcome);
+            wasHealthy = outcome.isInService();
         } else if (hasNoticedAStop()) {
             return;
         } else if (outcome == Outcome.FAILED && wasHealthy) {
             answeredWhenStopped(Answer.FAILED, version.get());
-        } else if (isHealthy(outcome) && stop == Stop.REMOVED) {
+        } else if (outcome.isInService() && stop == Stop.REMOVED) {
             answeredWhenStopped(Answer.HEALTHY, version.get());
         }
     }
@@ -211,7 +265,7 @@ public final class TrackedResource {
     // ---- the result -----------------------------------------------------------------------------------------------
 
     /** @param declared what the kit says about its check */
-    public Observation observation(Check declared) {
+    Observation observation(Check declared) {
         lookForSteps();
         return new Observation(
                 processes(),
@@ -224,7 +278,7 @@ public final class TrackedResource {
      * Whether the check that has just run had no process left to wait for. Release steps of the kit's own show that more than processes
      * makes up the service, and so does an earlier run that was healthy without any.
      */
-    public boolean hasStartEnded(Check declared) {
+    boolean hasStartEnded(Check declared) {
         return record.processes() == ProcessHistory.STARTED
                 && !hadProcessesBeforeCheck
                 && !record.servesWithoutProcesses()
@@ -232,7 +286,7 @@ public final class TrackedResource {
     }
 
     /** Whether the processes of a start may have been clients of another program, as in {@code docker start web &}. What a kit spawns is the service itself. */
-    public boolean mayHaveLeftAClient() {
+    boolean mayHaveLeftAClient() {
         return !hasSpawned && (!output.hasErrors() || sinceProcessesChanged().compareTo(AFTER_A_CLIENT) < 0);
     }
 

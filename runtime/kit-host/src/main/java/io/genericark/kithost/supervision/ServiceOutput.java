@@ -1,4 +1,4 @@
-package io.genericark.kithost.tracking;
+package io.genericark.kithost.supervision;
 
 import io.genericark.kithost.child.Output;
 import io.genericark.process.ProcessTable;
@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 
 /**
  * The files to which the processes of a start write, for the reason of a start that fails. No file is kept open, because that would keep its
- * disk busy. A file that has been replaced is not read, because its service may have put a link to any other file there. Not thread-safe.
+ * disk busy. A file that has been replaced is not read, because its service may have put a link to any other file there. Thread-safe.
  */
-final class ServiceOutput {
+public final class ServiceOutput {
     private static final int MOST_FILES = 8;
     private static final int LINES_OF_A_FILE = 3;
     private static final int STANDARD_OUTPUT = 1;
@@ -31,11 +31,11 @@ final class ServiceOutput {
 
     private final Set<Path> errorFiles = new HashSet<>();
 
-    void add(Path file) {
+    public synchronized void add(Path file) {
         identity(file).ifPresent(identity -> add(file, identity));
     }
 
-    void addOf(long pid) {
+    public synchronized void addOf(long pid) {
         ProcessTable.outputFile(pid, STANDARD_OUTPUT).ifPresent(this::add);
         ProcessTable.outputFile(pid, STANDARD_ERROR).ifPresent(file -> {
             add(file);
@@ -44,7 +44,7 @@ final class ServiceOutput {
     }
 
     /** Whether the standard error of a process has any text. */
-    boolean hasErrors() {
+    public synchronized boolean hasErrors() {
         return errorFiles.stream().anyMatch(file -> !lastLines(file).isEmpty());
     }
 
@@ -55,7 +55,7 @@ final class ServiceOutput {
     }
 
     /** The last lines of each file, on one line; empty if nothing was printed. */
-    String lastLines() {
+    public synchronized String lastLines() {
         return files.keySet().stream().flatMap(file -> lastLines(file).stream()).collect(Collectors.joining(" | "));
     }
 

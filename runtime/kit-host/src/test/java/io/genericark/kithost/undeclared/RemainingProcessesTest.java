@@ -1,9 +1,10 @@
-package io.genericark.kithost.child;
+package io.genericark.kithost.undeclared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.genericark.kithost.undeclared.RemainingProcesses.Remove;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
 import io.genericark.process.Signals;
@@ -47,7 +48,7 @@ class RemainingProcessesTest {
     void aServerInAPipelineSavesAndThePipelineEnds(String pipeline) throws IOException, InterruptedException {
         start(pipeline);
 
-        var result = new RemainingProcesses(node, "web").end(Duration.ofMinutes(1));
+        var result = new RemainingProcesses(node, "web").end(Duration.ofSeconds(8), Remove.FINAL);
 
         assertThat(directory.resolve("saved")).exists();
         assertThat(result.signal()).isEqualTo(Signals.Signal.TERM);
@@ -60,7 +61,7 @@ class RemainingProcessesTest {
         var remaining = new RemainingProcesses(node, "web");
         stopTheServer();
 
-        var result = remaining.end(Duration.ofMinutes(5));
+        var result = remaining.end(Duration.ofMinutes(5), Remove.FINAL);
 
         assertThat(directory.resolve("uploaded")).exists();
         assertThat(directory.resolve("finished")).exists();
@@ -75,7 +76,8 @@ class RemainingProcessesTest {
         stopTheServer();
 
         // So much time that only the repeated command can end the loop before the test is given up.
-        var result = assertTimeoutPreemptively(Duration.ofMinutes(5), () -> remaining.end(Duration.ofHours(1)));
+        var result = assertTimeoutPreemptively(
+                Duration.ofMinutes(5), () -> remaining.end(Duration.ofHours(1), Remove.OF_A_DEAD_SERVICE));
 
         assertThat(result.signal()).isEqualTo(Signals.Signal.TERM);
         assertThat(result.ended()).isNotEmpty();

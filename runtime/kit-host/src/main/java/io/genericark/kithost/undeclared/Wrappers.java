@@ -1,4 +1,4 @@
-package io.genericark.kithost.child;
+package io.genericark.kithost.undeclared;
 
 import java.util.HashMap;
 import java.util.HashSet;

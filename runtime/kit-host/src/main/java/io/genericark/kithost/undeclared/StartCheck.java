@@ -1,17 +1,19 @@
-package io.genericark.kithost.host;
+package io.genericark.kithost.undeclared;
 
 import io.genericark.api.KitContext;
 import io.genericark.api.Ownership;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.CheckFacts;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.Answer;
 import io.genericark.kitclient.protocol.Observation.Check;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.adapter.AdapterKit;
 import io.genericark.kithost.script.ExecutableKit;
 import io.genericark.kithost.script.FunctionKit;
-import io.genericark.kithost.tracking.TrackedResource;
+import io.genericark.kithost.supervision.KitCalls;
+import io.genericark.kithost.supervision.Reply;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -31,46 +33,40 @@ import java.util.function.Supplier;
  */
 final class StartCheck {
 
-    /** The part of the action's time that is kept for its answer. */
-    private static final Duration RESERVE = Duration.ofMillis(500);
-
     private static final Duration SLOW = Duration.ofSeconds(2);
 
-    /** Runs the kit's quickCheck with a closed gate. */
-    interface Checker {
-        KitCall.Answer check(Duration timeout) throws InterruptedException;
-    }
-
+    private final KitCalls calls;
     private final RecoveryKit kit;
     private final ActionRequest request;
     private final KitContext ctx;
-    private final Checker checker;
+    private final TrackedResource tracked;
     private boolean ranBefore;
     private boolean wasSlow;
 
-    StartCheck(RecoveryKit kit, ActionRequest request, KitContext ctx, Checker checker) {
-        this.kit = kit;
-        this.request = request;
-        this.ctx = ctx;
-        this.checker = checker;
+    StartCheck(KitCalls calls, TrackedResource tracked) {
+        this.calls = calls;
+        this.kit = calls.kit();
+        this.request = calls.request();
+        this.ctx = calls.context();
+        this.tracked = tracked;
     }
 
     /** Asks the check while the service is still stopped, if the cluster needs that answer. Outside of a cluster no other node takes over. */
-    void beforeRestore(TrackedResource tracked, Check declared, Supplier<String> version) throws InterruptedException {
+    void beforeRestore(Check declared, Supplier<String> version) throws InterruptedException {
         Ownership ownership = ctx.ownership();
         CheckFacts known = request.facts().check();
         if (ownership.owner().isEmpty()) {
             return;
         } else if (known.mayRunOnLostOwner() && known.whenStopped() != Answer.UNANSWERED) {
-            askAtTakeover(tracked, version);
+            askAtTakeover(version);
         } else if (known.policy() == CheckFacts.Policy.AUTO
                 && (declared == Check.UNDECLARED || declared == Check.PROMISED)
-                && needsAnswer(tracked, version)) {
-            askForProof(tracked, declared, version);
+                && needsAnswer(version)) {
+            askForProof(declared, version);
         }
     }
 
-    private boolean needsAnswer(TrackedResource tracked, Supplier<String> version) {
+    private boolean needsAnswer(Supplier<String> version) {
         Ownership ownership = ctx.ownership();
         return switch (ownership.cause()) {
             case START ->
@@ -81,8 +77,8 @@ final class StartCheck {
     }
 
     /** A check that is healthy here, too, sees something that the nodes share. The lost owner must then not remove what it finds. */
-    private void askAtTakeover(TrackedResource tracked, Supplier<String> version) throws InterruptedException {
-        KitCall.Answer seen = check(SLOW);
+    private void askAtTakeover(Supplier<String> version) throws InterruptedException {
+        Reply seen = check(SLOW);
         if (isRunning(seen)) {
             tracked.answeredWhenStopped(Answer.HEALTHY, version.get());
         } else {
@@ -91,11 +87,10 @@ final class StartCheck {
         }
     }
 
-    private void askForProof(TrackedResource tracked, Check declared, Supplier<String> version)
-            throws InterruptedException {
+    private void askForProof(Check declared, Supplier<String> version) throws InterruptedException {
         boolean isMove = ctx.ownership().cause() != Ownership.Cause.START;
         Duration before = ctx.timeLeft();
-        KitCall.Answer seen = check(isMove ? SLOW : before.dividedBy(4));
+        Reply seen = check(isMove ? SLOW : before.dividedBy(4));
         if (isMove && seen.outcome() != Outcome.FAILED && !isRunning(seen)) {
             return; // clients are waiting, so the check may not have had enough time
         }
@@ -136,31 +131,29 @@ final class StartCheck {
     }
 
     /** The answer for an action that has returned this failure instead of throwing it. */
-    KitCall.Answer afterFailure(String failure) throws InterruptedException {
+    Reply afterFailure(String failure) throws InterruptedException {
         if (ranBefore || !isRunning(check(ctx.timeLeft()))) { // such a check may say healthy to everything
-            return KitCall.Answer.of(Outcome.BROKEN, failure);
+            return Reply.of(Outcome.BROKEN, failure);
         }
         ctx.warn(failure + ", but quickCheck finds the service running. Next: make "
                 + request.action().word() + " of kit " + request.kit() + " succeed if the service already runs");
-        return KitCall.Answer.of(Outcome.OK, "");
+        return Reply.of(Outcome.OK, "");
     }
 
-    private KitCall.Answer check(Duration longest) throws InterruptedException {
-        Duration timeout = Collections.min(List.of(longest, timeoutOfCheck(kit, request, ctx)));
-        return timeout.toMillis() > 0
-                ? checker.check(timeout)
-                : KitCall.Answer.of(Outcome.UNKNOWN, request.action().word() + " has left no time for it");
+    private Reply check(Duration longest) throws InterruptedException {
+        Duration timeout = Collections.min(List.of(longest, calls.timeForCheck()));
+        if (timeout.toMillis() <= 0) {
+            return Reply.of(Outcome.UNKNOWN, request.action().word() + " has left no time for it");
+        }
+        Reply seen = calls.callWithin(KitAction.QUICK_CHECK, timeout);
+        if (seen.hasAskedElsewhere()) {
+            tracked.checkAskedElsewhere();
+        }
+        return seen;
     }
 
-    /** The time for a check within another action; less than a millisecond if that has none left. */
-    static Duration timeoutOfCheck(RecoveryKit kit, ActionRequest request, KitContext ctx) {
-        return Collections.min(List.of(
-                request.facts().timeouts().orElse(kit.descriptor().timeouts()).quickCheck(),
-                ctx.timeLeft().minus(RESERVE)));
-    }
-
-    private static boolean isRunning(KitCall.Answer seen) {
-        return seen.outcome() == Outcome.HEALTHY || seen.outcome() == Outcome.DRIFTED;
+    private static boolean isRunning(Reply seen) {
+        return seen.outcome().isInService();
     }
 
     private void warn(String what, String why) {

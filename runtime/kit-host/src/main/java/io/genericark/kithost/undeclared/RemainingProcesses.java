@@ -1,5 +1,6 @@
-package io.genericark.kithost.child;
+package io.genericark.kithost.undeclared;
 
+import io.genericark.kithost.supervision.ServiceProcesses;
 import io.genericark.process.Boottime;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.Platform;
@@ -18,10 +19,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Ends the processes of a resource that outlast a successful {@code remove}. Each gets one SIGTERM after two seconds, so that it has the rest of
- * the time to save its data, and SIGKILL when that time is over. What is visibly shutting down gets no SIGTERM. Used once, by one thread.
+ * Ends the processes of a resource that outlast its {@code remove}. Each gets one SIGTERM, and SIGKILL when its time to save is over.
+ *
+ * <p>ark cannot see whether the remove has sent a signal, and a second one makes many servers drop their work. So a process with a handler,
+ * and its descendants, get SIGTERM only after half of the time, and then have the whole time again. All others get it after two seconds.
+ * What is visibly shutting down gets none. For one thread at a time.
  */
-public final class RemainingProcesses {
+final class RemainingProcesses {
     private static final Duration BY_ITSELF = Duration.ofSeconds(2);
 
     /** Kept for SIGKILL and the action's answer, but no more than a tenth of the time. */
@@ -30,26 +34,25 @@ public final class RemainingProcesses {
     private static final Duration BY_FORCE = Duration.ofSeconds(2);
     private static final long LONGEST_PAUSE_MILLIS = 200;
 
-    /** These pass SIGTERM on to their command, and su and runuser kill it two seconds later. Source: util-linux, su-common.c. */
-    private static final Set<String> LOGIN_PROGRAMS = Set.of("su", "runuser", "sudo");
+    /** What is known about the remove. */
+    enum Remove {
+        /** The node orders it again if a process needs more time. */
+        REPEATABLE,
+        FINAL,
+        /** The main process had ended or did not answer, so none is saving because of the remove. */
+        OF_A_DEAD_SERVICE,
+        FAILED_FOR_A_DEAD_SERVICE
+    }
 
     /**
-     * What had to be done.
+     * What had to be done. The lists are for display.
      *
-     * @param ended the processes that got a signal, for display
+     * @param ended the processes that got a signal
      * @param signal the last one that was needed
      * @param left the processes that could not be killed
+     * @param saving those that have time left after a late SIGTERM, so that {@link #end} has to be called again
      */
-    public record Result(List<String> ended, Signals.Signal signal, List<String> left) {
-        /** A remove that left nothing. */
-        public static final Result NONE = new Result(List.of(), Signals.Signal.TERM, List.of());
-
-        /** Copies. */
-        public Result {
-            ended = List.copyOf(ended);
-            left = List.copyOf(left);
-        }
-    }
+    record Result(List<String> ended, Signals.Signal signal, List<String> left, List<String> saving) {}
 
     private final Set<ProcessMarker> marks;
     private final Set<Long> before;
@@ -60,8 +63,11 @@ public final class RemainingProcesses {
     private final Map<Long, Long> dueMillis = new HashMap<>();
     private final Map<Long, String> signalled = new LinkedHashMap<>();
 
+    /** What a late SIGTERM has taken from the time to save. */
+    private long extraMillis;
+
     /** Records the processes of a resource on this node. Call it before the remove. */
-    public RemainingProcesses(ProcessMarker node, String tag) {
+    RemainingProcesses(ProcessMarker node, String tag) {
         this.marks = Set.of(node, new ProcessMarker("ARK_TAG", tag));
         this.before = Set.copyOf(MarkedProcesses.members(marks));
         this.hadHandler = before.stream().filter(ProcessTable::catchesSigterm).collect(Collectors.toSet());
@@ -70,36 +76,57 @@ public final class RemainingProcesses {
     }
 
     /**
-     * Waits until no process is left.
+     * Waits until no process is left, or until the action's time is over.
      *
      * @param timeLeft the time that the action has left
      * @throws InterruptedException when the action was stopped
      */
-    public Result end(Duration timeLeft) throws InterruptedException {
+    Result end(Duration timeLeft, Remove remove) throws InterruptedException {
         long start = Boottime.nanos();
-        long longest = timeLeft.toMillis() - Math.min(RESERVE.toMillis(), timeLeft.toMillis() / 10);
-        long patience = Math.min(BY_ITSELF.toMillis(), timeLeft.toMillis() / 2);
+        long allowed = timeLeft.toMillis() - Math.min(RESERVE.toMillis(), timeLeft.toMillis() / 10);
+        boolean isResumed = extraMillis > 0;
+        long longest = isResumed ? Math.min(allowed, extraMillis) : allowed;
+        long patience = remove == Remove.FAILED_FOR_A_DEAD_SERVICE
+                ? 0
+                : Math.min(BY_ITSELF.toMillis(), timeLeft.toMillis() / 2);
+        boolean mayBeSaving = !isResumed && (remove == Remove.REPEATABLE || remove == Remove.FINAL);
+        Set<Long> late = new HashSet<>();
         List<Long> running = MarkedProcesses.carrying(marks);
         for (long waited = 0; !running.isEmpty() && waited < longest; waited = (Boottime.nanos() - start) / 1_000_000) {
             stillListening = waited < patience ? wasListening : ProcessTable.listening(wasListening);
             wrappers.observe(children(Set.copyOf(running)));
             for (long pid : overlooked(running)) {
                 dueMillis.putIfAbsent(pid, waited + patience);
-                if (waited >= dueMillis.get(pid) && (waited >= longest / 2 || !isFinishing(pid, running))) {
+                if (!isResumed && waited < dueMillis.get(pid)) {
+                    continue;
+                }
+                boolean mayHaveBeenAsked = mayBeSaving && isOfAHandler(pid);
+                if (waited >= longest / 2 || !(mayHaveBeenAsked || isFinishing(pid, running))) {
                     terminate(pid);
+                    if (mayHaveBeenAsked) {
+                        late.add(pid);
+                    }
+                } else if (mayHaveBeenAsked) {
+                    Signals.process(pid, Signals.Signal.CONT); // it may hold the signal of the remove
                 }
             }
             Thread.sleep(Math.min(Math.clamp(waited / 10, 1, LONGEST_PAUSE_MILLIS), longest - waited));
             running = MarkedProcesses.carrying(marks);
         }
         if (running.isEmpty()) {
-            return new Result(List.copyOf(signalled.values()), Signals.Signal.TERM, List.of());
+            return new Result(List.copyOf(signalled.values()), Signals.Signal.TERM, List.of(), List.of());
         }
-        List<String> killed = names(running);
-        return new Result(
-                killed,
-                Signals.Signal.KILL,
-                names(MarkedProcesses.killEach(List.of(marks), BY_FORCE).left()));
+        List<String> names = ServiceProcesses.names(running);
+        extraMillis = longest / 2 - patience;
+        if (remove == Remove.REPEATABLE && extraMillis > 0 && running.stream().anyMatch(late::contains)) {
+            return new Result(List.of(), Signals.Signal.TERM, List.of(), names);
+        }
+        var left = MarkedProcesses.killEach(List.of(marks), BY_FORCE).left();
+        return new Result(names, Signals.Signal.KILL, ServiceProcesses.names(left), List.of());
+    }
+
+    private boolean isOfAHandler(long pid) {
+        return hadHandler.contains(pid) || ServiceProcesses.ancestors(pid).anyMatch(hadHandler::contains);
     }
 
     /** The processes that still need SIGTERM. Windows has no such signal, and would kill them. */
@@ -147,8 +174,7 @@ public final class RemainingProcesses {
 
     /** Whether it is a login program whose command still runs. It ends by itself when that command does. */
     private static boolean isLogin(long pid, Set<Long> all) {
-        String name = ProcessTable.read(pid).map(ProcessTable.Entry::name).orElse("");
-        return LOGIN_PROGRAMS.contains(name)
+        return ServiceProcesses.isLogin(pid)
                 && all.stream().anyMatch(other -> parent(other, all).equals(Optional.of(pid)));
     }
 
@@ -161,16 +187,8 @@ public final class RemainingProcesses {
 
     /** A process that is stopped handles no signal until it continues. */
     private void terminate(long pid) {
-        signalled.put(pid, name(pid));
+        signalled.put(pid, ServiceProcesses.name(pid));
         Signals.process(pid, Signals.Signal.TERM);
         Signals.process(pid, Signals.Signal.CONT);
-    }
-
-    private static List<String> names(List<Long> pids) {
-        return pids.stream().map(RemainingProcesses::name).toList();
-    }
-
-    private static String name(long pid) {
-        return ProcessTable.read(pid).map(ProcessTable.Entry::name).orElse("process") + " (" + pid + ")";
     }
 }

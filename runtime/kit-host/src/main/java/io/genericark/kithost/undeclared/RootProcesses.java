@@ -1,4 +1,4 @@
-package io.genericark.kithost.tracking;
+package io.genericark.kithost.undeclared;
 
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.Platform;

@@ -1,4 +1,4 @@
-package io.genericark.kithost.tracking;
+package io.genericark.kithost.undeclared;
 
 import io.genericark.kitclient.protocol.Observation.Answer;
 import io.genericark.process.FileAccess;

@@ -1,4 +1,4 @@
-package io.genericark.kithost.tracking;
+package io.genericark.kithost.undeclared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

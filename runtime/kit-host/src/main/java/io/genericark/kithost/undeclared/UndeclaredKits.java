@@ -1,8 +1,9 @@
-package io.genericark.kithost.host;
+package io.genericark.kithost.undeclared;
 
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kithost.jar.IamPolicy;
 import io.genericark.text.SourceCode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * check can stay healthy after a remove. That is only the default, for kits that were written for earlier versions or for LifeKeeper.
  * Reads files.
  */
-final class UndeclaredKits {
+public final class UndeclaredKits {
     private static final Logger LOG = LoggerFactory.getLogger(UndeclaredKits.class);
     private static final Pattern SIGNS = Pattern.compile("(?i)(replace|create)[-_]?(transit[-_]?gateway[-_]?)?route\\b"
             + "|change[-_]?resource[-_]?record[-_]?sets|associate[-_]?address|assign[-_]?private[-_]?ip|nsupdate"
@@ -40,14 +41,17 @@ final class UndeclaredKits {
             Pattern.compile("(?i)letgo|.*\\.(sh|bash|py|pl|pm|rb|m?js|cmd|bat|ps1|exe|com)");
     private static final Pattern DOCUMENT = Pattern.compile("(?i)readme.*|kit\\.conf|.*\\.(md|txt|rst|html?|log)");
 
+    private static final Pattern CHANGES_USER = Pattern.compile("setpriv\\b.*--re?uid|chpst\\b.*-u|\\bsetuidgid\\b");
+    private static final Pattern SETS_HOME = Pattern.compile("\\bHOME\\b|--reset-env");
+
     private UndeclaredKits() {}
 
     /** Guesses for a Java kit from this jar whether its check works after a remove. */
-    static Optional<Guess> guess(RecoveryKit kit, String jar) {
+    public static Optional<Guess> guess(RecoveryKit kit, String jar) {
         Class<?> type = kit.getClass();
         String next =
                 "add Ability.NO_CHECK_AFTER_REMOVE to abilities(), or Ability.CHECK_AFTER_REMOVE if the check fails after a remove";
-        if (!Catalogue.IamPolicy.of(kit).isEmpty()) {
+        if (!IamPolicy.of(kit).isEmpty()) {
             return Optional.of(new Guess(jar, 0, assumption("the kit has an IAM policy"), next));
         }
         try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
@@ -59,7 +63,7 @@ final class UndeclaredKits {
     }
 
     /** Guesses from the file or directory of a script whether its check works after a remove. */
-    static Optional<Guess> guess(Path script) {
+    public static Optional<Guess> guess(Path script) {
         String next =
                 "set checkAfterRemove to false in the kit's description, or to true if the check fails after a remove";
         return code(script).entrySet().stream()
@@ -71,6 +75,14 @@ final class UndeclaredKits {
                                 next))
                         .stream())
                 .findFirst();
+    }
+
+    /** Whether a script runs a program as another user in a way that keeps {@code HOME}, and does not mention that variable. */
+    static boolean leavesHomeAlone(Path script) {
+        var statements =
+                code(script).values().stream().map(SourceCode::statements).toList();
+        return statements.stream().anyMatch(CHANGES_USER.asPredicate())
+                && statements.stream().noneMatch(SETS_HOME.asPredicate());
     }
 
     private static String assumption(String why) {

@@ -1,0 +1,238 @@
+package io.genericark.kithost.supervision;
+
+import io.genericark.api.KitException;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation.Detail;
+import io.genericark.kitclient.protocol.Observation.Processes;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kithost.calls.HostContext;
+import io.genericark.kithost.supervision.DaemonOutput.Rest;
+import io.genericark.kithost.supervision.ProcessStop.Asked;
+import io.genericark.process.Account;
+import io.genericark.process.Boottime;
+import io.genericark.process.ProcessTable;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The type {@code daemon}: the processes that the kit's restore leaves are the service.
+ *
+ * <pre>
+ * restore      nothing if the service is healthy; otherwise stop what runs, call restore, and wait for the check
+ * recover      the kit's own; otherwise stop and restore. Then wait for the check
+ * remove       the kit's own, for half of the time; then the signal, and in the end SIGKILL
+ * quickCheck   failed if no process is left; otherwise the kit's own
+ * </pre>
+ *
+ * The wait only saves the kit a loop. The core's check that follows decides whether the start has succeeded.
+ */
+final class DaemonSupervision extends DeclaredSupervision {
+
+    /** How long the processes of a kit without a check must last. Most wrong configurations end a program sooner. */
+    private static final long SETTLE_MILLIS = 1_000;
+
+    private static final long SHORTEST_PAUSE_MILLIS = 5;
+    private static final long LONGEST_PAUSE_MILLIS = 500;
+
+    private final ServiceOutput logFiles = new ServiceOutput();
+    private Processes processes = Processes.SEEN;
+
+    DaemonSupervision(DeclaredResource resource, Declaration declaration) {
+        super(resource, declaration);
+    }
+
+    @Override
+    Reply start(KitCalls calls) throws KitException, InterruptedException {
+        HostContext ctx = calls.context();
+        ctx.gate().check();
+        boolean isRecover = calls.request().action() == KitAction.RECOVER;
+        if (isRecover && declaration.has(KitAction.RECOVER)) {
+            resource.output().adopt(resource.processes(), resource.work());
+            return launch(calls, KitAction.RECOVER);
+        } else if (isRecover && resource.hasDrifted()) {
+            return Reply.of(Outcome.UNSUPPORTED, "kit " + calls.request().kit() + " has no recover");
+        }
+        boolean runs = resource.processes().exist();
+        if (!isRecover && runs && ask(calls).outcome().isInService()) {
+            return Reply.OK;
+        } else if (runs || isRecover) {
+            Reply stopped = stopWithin(calls, calls.timeouts().remove());
+            if (resource.processes().exist()) {
+                return stopped.with(Outcome.BROKEN, stopped.reason());
+            } else if (!stopped.isOk()) {
+                ctx.log().warn("{}; no process is left, so the service is started again", stopped.reason());
+            }
+            ctx.gate().check();
+        }
+        resource.output().end(ctx.log());
+        return launch(calls, KitAction.RESTORE);
+    }
+
+    private Reply launch(KitCalls calls, KitAction action) throws InterruptedException {
+        HostContext ctx = calls.context();
+        resource.output().begin(ctx.masking());
+        try {
+            Reply reply = calls.call(action);
+            if (reply.outcome() == Outcome.TIMED_OUT && action == KitAction.RESTORE) {
+                return reply.with(
+                        Outcome.TIMED_OUT,
+                        reply.reason() + ". Next: if restore runs the daemon in the foreground, make it return: end the"
+                                + " daemon's line with &, or use ctx.spawn");
+            }
+            return reply.isOk() ? awaitService(calls) : reply;
+        } finally {
+            resource.output().copyTo(ctx.log(), Rest.LATER);
+        }
+    }
+
+    /** Ends when the check passes, when no process is left, or when the time is over. A check that cannot tell has only its own timeout. */
+    private Reply awaitService(KitCalls calls) throws InterruptedException {
+        long since = Boottime.nanos();
+        boolean hasOnlyDoubted = true;
+        while (resource.processes().exist()) {
+            Outcome seen = ask(calls).outcome();
+            long waited = ProcessStop.millisSince(since);
+            hasOnlyDoubted &= seen == Outcome.UNKNOWN;
+            boolean isUp = seen.isInService() && (declaration.has(KitAction.QUICK_CHECK) || waited >= SETTLE_MILLIS);
+            long pause = Math.clamp(waited / 8, SHORTEST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS);
+            if (isUp && resource.processes().exist()) {
+                return asDeclaredUser(calls);
+            } else if ((hasOnlyDoubted
+                            && waited >= calls.timeouts().quickCheck().toMillis())
+                    || calls.context().timeLeft().minus(KitCalls.RESERVE).toMillis() <= pause) {
+                return Reply.OK;
+            }
+            Thread.sleep(pause);
+        }
+        return Reply.of(Outcome.BROKEN, withoutProcesses(calls));
+    }
+
+    private Reply ask(KitCalls calls) throws InterruptedException {
+        Duration timeout = calls.timeForCheck();
+        if (!declaration.has(KitAction.QUICK_CHECK)) {
+            return Reply.of(Outcome.HEALTHY, "");
+        }
+        return timeout.toMillis() > 0
+                ? calls.callWithin(KitAction.QUICK_CHECK, timeout)
+                : Reply.of(Outcome.UNKNOWN, "no time is left");
+    }
+
+    private Reply asDeclaredUser(KitCalls calls) {
+        return calls.context()
+                .account()
+                .filter(account -> !hasProcessOf(account))
+                .map(account -> contradicted(
+                        calls,
+                        "no process of it runs as its user " + account.name(),
+                        "start the daemon with ctx.spawn, or delete user"))
+                .orElse(Reply.OK);
+    }
+
+    private boolean hasProcessOf(Account account) {
+        return resource.processes().all().stream()
+                .flatMap(pid -> ProcessTable.read(pid).stream())
+                .anyMatch(process -> process.uid() == account.uid());
+    }
+
+    private String withoutProcesses(KitCalls calls) throws InterruptedException {
+        String printed = lastOutput(calls.context());
+        if (declaration.has(KitAction.QUICK_CHECK) && ask(calls).outcome().isInService()) {
+            return contradiction(
+                    calls,
+                    "its quickCheck passes although no process of the start is left" + printed,
+                    "if another program keeps the service, as systemd or Docker does, declare type = managed; if a copy"
+                            + " runs outside of the cluster, stop it");
+        }
+        return "no process of the start is left" + printed + ". Next: ark logs "
+                + calls.request().tag()
+                + "; if another program keeps the service, declare type = managed; if nothing on the node has to end, type = external";
+    }
+
+    /** The end of a sentence about processes that have ended. */
+    private String lastOutput(HostContext ctx) {
+        resource.output().end(ctx.log());
+        String lines = Stream.of(resource.output().lastLines(), logFiles.lastLines())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(" | "));
+        return lines.isEmpty() ? "" : "; it printed last: " + lines;
+    }
+
+    @Override
+    Reply stop(KitCalls calls) throws InterruptedException {
+        processes = resource.processes().exist() ? Processes.SEEN : Processes.NONE;
+        return stopWithin(calls, calls.context().timeLeft());
+    }
+
+    /** The signal needs neither the parameters nor the user, so a daemon can save even if its secret is gone. */
+    @Override
+    public Reply refuse(KitCalls calls, Reply refusal) throws InterruptedException {
+        if (calls.request().action() == KitAction.REMOVE) {
+            var _ = endProcesses(calls, Boottime.nanos(), calls.context().timeLeft(), Asked.NOBODY);
+        }
+        return super.refuse(calls, refusal);
+    }
+
+    /** A remove that has failed may have asked the service to stop all the same. */
+    private Reply stopWithin(KitCalls calls, Duration timeout) throws InterruptedException {
+        long since = Boottime.nanos();
+        HostContext ctx = calls.context();
+        resource.output().adopt(resource.processes(), resource.work());
+        resource.stop(declaration.stopSignal()).wake();
+        boolean hasRemove = declaration.has(KitAction.REMOVE);
+        Reply removed = hasRemove
+                ? calls.callWithin(KitAction.REMOVE, timeout.dividedBy(2).plusMillis(1))
+                : Reply.OK;
+        if (!removed.warning().isEmpty()) {
+            ctx.warn(removed.warning());
+        }
+        Reply ended = endProcesses(calls, since, timeout, hasRemove ? Asked.THE_KIT : Asked.NOBODY);
+        resource.output().end(ctx.log());
+        return ended.isOk() && !removed.isOk() ? Reply.of(Outcome.BROKEN, removed.reason()) : ended;
+    }
+
+    /** Where the service should be stopped, the kit's check looks for a copy that ark has not started. */
+    @Override
+    Reply check(KitCalls calls) {
+        boolean runs = resource.processes().exist();
+        boolean isRegular = calls.request().isRegularCheck();
+        boolean hasCheck = declaration.has(KitAction.QUICK_CHECK);
+        if (!isRegular && !runs) {
+            processes = Processes.NONE;
+        }
+        Reply reply;
+        if (!runs && (isRegular || !hasCheck)) {
+            reply = new Reply(
+                    Outcome.FAILED,
+                    "no process of it is left" + lastOutput(calls.context()),
+                    "",
+                    Detail.STOPPED,
+                    false);
+        } else {
+            reply = hasCheck ? calls.call(KitAction.QUICK_CHECK) : Reply.of(Outcome.HEALTHY, "");
+        }
+        if (isRegular) {
+            resource.checked(reply);
+            resource.output().adopt(resource.processes(), resource.work());
+            resource.output().copyTo(calls.context().log(), Rest.LATER);
+        }
+        return reply;
+    }
+
+    @Override
+    Processes processes() {
+        return processes;
+    }
+
+    @Override
+    public void leftProcess(List<Path> outputFiles) {
+        outputFiles.forEach(logFiles::add);
+    }
+
+    @Override
+    public boolean tryFollowing(List<Path> outputFiles) {
+        return resource.output().tryFollowing(outputFiles);
+    }
+}

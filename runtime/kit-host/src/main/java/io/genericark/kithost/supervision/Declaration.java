@@ -1,0 +1,54 @@
+package io.genericark.kithost.supervision;
+
+import io.genericark.api.DaemonKit;
+import io.genericark.api.DaemonKit.StopSignal;
+import io.genericark.api.KitContext;
+import io.genericark.api.RecoveryKit;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation.Type;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What a kit says about its service.
+ *
+ * @param user as whom its programs run
+ * @param actions those of {@link #OPTIONAL} that it has itself
+ */
+public record Declaration(Type type, StopSignal stopSignal, Optional<String> user, Set<KitAction> actions) {
+    /** The actions that ark can do for a kit. */
+    public static final Set<KitAction> OPTIONAL = Set.of(KitAction.REMOVE, KitAction.QUICK_CHECK, KitAction.RECOVER);
+
+    /** A kit that is no Java class of its own. */
+    public interface Source {
+        Declaration declaration();
+    }
+
+    public static Declaration of(RecoveryKit kit) {
+        return switch (kit) {
+            case Source script -> script.declaration();
+            case DaemonKit daemon ->
+                new Declaration(
+                        Type.DAEMON,
+                        daemon.stopSignal(),
+                        daemon.user(),
+                        OPTIONAL.stream()
+                                .filter(action -> overrides(daemon, action))
+                                .collect(Collectors.toUnmodifiableSet()));
+            default -> new Declaration(Type.declaredBy(kit.abilities()), StopSignal.TERM, Optional.empty(), OPTIONAL);
+        };
+    }
+
+    private static boolean overrides(DaemonKit kit, KitAction action) {
+        try {
+            return kit.getClass().getMethod(action.word(), KitContext.class).getDeclaringClass() != DaemonKit.class;
+        } catch (NoSuchMethodException e) {
+            throw new LinkageError("every kit has " + action.word(), e);
+        }
+    }
+
+    public boolean has(KitAction action) {
+        return !OPTIONAL.contains(action) || actions.contains(action);
+    }
+}

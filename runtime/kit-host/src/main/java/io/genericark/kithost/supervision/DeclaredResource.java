@@ -1,0 +1,87 @@
+package io.genericark.kithost.supervision;
+
+import io.genericark.api.DaemonKit.StopSignal;
+import io.genericark.kitclient.protocol.HostSettings;
+import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kithost.calls.HostContext;
+import io.genericark.release.ReleaseFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** What the kit-host keeps of a resource with a declared kit between its actions. It can all be lost. For one action at a time. */
+public final class DeclaredResource {
+    private final String tag;
+    private final HostSettings settings;
+    private final ServiceProcesses processes;
+    private final DaemonOutput output = new DaemonOutput();
+    private @Nullable ProcessStop stop;
+    private boolean hadReleaseSteps;
+    private boolean hasDrifted;
+
+    public DeclaredResource(HostSettings settings, String tag) {
+        this.tag = tag;
+        this.settings = settings;
+        this.processes = ServiceProcesses.of(tag);
+    }
+
+    /** The supervision of one action. */
+    public Supervision supervision(Declaration declaration) {
+        return declaration.type() == Type.DAEMON
+                ? new DaemonSupervision(this, declaration)
+                : new DelegatingSupervision(this, declaration);
+    }
+
+    ServiceProcesses processes() {
+        return processes;
+    }
+
+    DaemonOutput output() {
+        return output;
+    }
+
+    /** The directory below which the kit-host keeps the output of programs. */
+    Path work() {
+        return settings.work().toAbsolutePath();
+    }
+
+    /** The stop that an earlier action has begun, or a new one. */
+    ProcessStop stop(StopSignal signal) {
+        if (stop == null) {
+            stop = new ProcessStop(processes, signal);
+        }
+        return stop;
+    }
+
+    /** The processes have ended, or have been found to serve. */
+    void endStop() {
+        stop = null;
+    }
+
+    void beforeRestore() {
+        hadReleaseSteps = false;
+    }
+
+    /** Whether it has had any since its last restore. The guard discards those that have succeeded. */
+    boolean hasReleaseSteps(HostContext ctx) {
+        try {
+            hadReleaseSteps = hadReleaseSteps || new ReleaseFiles(settings.releaseDir()).hasSteps(tag);
+        } catch (IOException e) {
+            ctx.log().warn("cannot read the release steps, so they do not count: {}", e.toString());
+        }
+        return hadReleaseSteps;
+    }
+
+    /** Whether the last regular check has found it in service with a wrong detail. */
+    boolean hasDrifted() {
+        return hasDrifted;
+    }
+
+    void checked(Reply reply) {
+        hasDrifted = reply.outcome() == Outcome.DRIFTED;
+        if (reply.outcome().isInService()) {
+            endStop();
+        }
+    }
+}

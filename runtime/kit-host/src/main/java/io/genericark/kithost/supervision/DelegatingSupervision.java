@@ -1,0 +1,80 @@
+package io.genericark.kithost.supervision;
+
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation.Processes;
+import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kithost.supervision.ProcessStop.Asked;
+import io.genericark.process.Boottime;
+import java.time.Duration;
+
+/** The types {@code managed} and {@code external}, whose kits start and stop the service themselves. Their processes are only helpers. */
+final class DelegatingSupervision extends DeclaredSupervision {
+
+    /** How long a program that an external kit has left may take, such as one that sends a notification. */
+    private static final long HELPER_MILLIS = 5_000;
+
+    private static final long PAUSE_MILLIS = 20;
+
+    DelegatingSupervision(DeclaredResource resource, Declaration declaration) {
+        super(resource, declaration);
+    }
+
+    @Override
+    Reply start(KitCalls calls) throws InterruptedException {
+        KitAction action = calls.request().action();
+        Reply reply = calls.call(action);
+        if (!reply.isOk() || action != KitAction.RESTORE) {
+            return reply;
+        } else if (declaration.type() == Type.MANAGED && !resource.hasReleaseSteps(calls.context())) {
+            return contradicted(
+                    calls,
+                    "restore has registered no release step",
+                    "call ctx.letGo with the stop command at the beginning of restore. If the kit starts the service's"
+                            + " processes itself, declare type = daemon; if nothing on the node has to end, type = external");
+        } else if (declaration.type() == Type.EXTERNAL && hasLastingProcess(calls)) {
+            return contradicted(
+                    calls,
+                    "restore has left "
+                            + String.join(
+                                    ", ",
+                                    ServiceProcesses.names(resource.processes().main())) + " running",
+                    "declare type = daemon, or make restore wait for that program");
+        }
+        return reply;
+    }
+
+    private boolean hasLastingProcess(KitCalls calls) throws InterruptedException {
+        long since = Boottime.nanos();
+        long longest = Math.min(HELPER_MILLIS, calls.context().timeLeft().toMillis() / 2);
+        while (resource.processes().exist()) {
+            if (ProcessStop.millisSince(since) >= longest) {
+                return true;
+            }
+            Thread.sleep(PAUSE_MILLIS);
+        }
+        return false;
+    }
+
+    /** After a remove that has failed, the core has the guard end the resource. */
+    @Override
+    Reply stop(KitCalls calls) throws InterruptedException {
+        long since = Boottime.nanos();
+        Duration timeout = calls.context().timeLeft();
+        KitAction action = calls.request().action();
+        if (!declaration.has(action)) {
+            return endProcesses(calls, since, timeout, Asked.NOBODY);
+        }
+        Reply reply = calls.call(action);
+        return reply.isOk() ? endProcesses(calls, since, timeout, Asked.THE_KIT) : reply;
+    }
+
+    @Override
+    Reply check(KitCalls calls) {
+        return calls.call(KitAction.QUICK_CHECK);
+    }
+
+    @Override
+    Processes processes() {
+        return Processes.NONE;
+    }
+}

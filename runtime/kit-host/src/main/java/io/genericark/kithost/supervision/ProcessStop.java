@@ -1,0 +1,94 @@
+package io.genericark.kithost.supervision;
+
+import io.genericark.api.DaemonKit.StopSignal;
+import io.genericark.kithost.supervision.SignalOrder.Phase;
+import io.genericark.process.Boottime;
+import io.genericark.process.MarkedProcesses;
+import io.genericark.process.Platform;
+import io.genericark.process.Signals;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One stop of a service's processes: the signal by the {@link SignalOrder}, and SIGKILL when the time is over. If its action is cut short, the
+ * next one goes on with it, so that no process gets a second signal. For one thread at a time.
+ */
+final class ProcessStop {
+    /** Kept for SIGKILL and the action's answer, but no more than a tenth of the time. */
+    private static final long RESERVE_MILLIS = 1_000;
+
+    private static final Duration BY_FORCE = Duration.ofSeconds(2);
+    private static final long LONGEST_PAUSE_MILLIS = 200;
+
+    /**
+     * What was not in good order, for display.
+     *
+     * @param late the processes that got the signal only after half of the time
+     * @param left those that could not be killed
+     */
+    record Result(List<String> late, List<String> killed, List<String> left) {}
+
+    private final ServiceProcesses processes;
+    private final Signals.Signal signal;
+    private final SignalOrder order = new SignalOrder();
+    private boolean hasBegun;
+
+    ProcessStop(ServiceProcesses processes, StopSignal signal) {
+        this.processes = processes;
+        this.signal = Signals.Signal.valueOf(signal.name());
+    }
+
+    /** Lets stopped processes run, because they act on no request until then. */
+    void wake() {
+        if (!Platform.isWindows()) {
+            processes.all().forEach(pid -> Signals.process(pid, Signals.Signal.CONT));
+        }
+    }
+
+    /** Who has asked the service to stop before the signal. */
+    enum Asked {
+        NOBODY,
+        THE_KIT
+    }
+
+    /**
+     * Blocks until no process is left.
+     *
+     * @param sinceNanos when the stop began, by {@link Boottime}
+     * @param timeout from then on
+     */
+    Result complete(long sinceNanos, Duration timeout, Asked asked) throws InterruptedException {
+        long whole = timeout.toMillis();
+        long longest = whole - Math.min(RESERVE_MILLIS, whole / 10);
+        List<String> late = new ArrayList<>();
+        List<Long> running = processes.all();
+        for (long waited = millisSince(sinceNanos);
+                !running.isEmpty() && waited < longest;
+                waited = millisSince(sinceNanos)) {
+            boolean isLate = waited >= whole / 2;
+            if (Platform.isWindows() && (isLate || asked == Asked.NOBODY)) { // it has no signal that asks
+                return new Result(isLate ? ServiceProcesses.names(running) : List.of(), List.of(), kill());
+            } else if (isLate || asked == Asked.NOBODY) {
+                Phase phase = isLate ? Phase.LATE : hasBegun ? Phase.EARLY : Phase.FIRST;
+                List<Long> due = order.next(ServiceProcesses.describe(running), phase);
+                late.addAll(ServiceProcesses.names(isLate ? due : List.of()));
+                due.forEach(pid -> Signals.process(pid, signal));
+                hasBegun = true;
+            }
+            Thread.sleep(Math.min(Math.clamp(waited / 10, 1, LONGEST_PAUSE_MILLIS), longest - waited));
+            running = processes.all();
+        }
+        List<String> killed = ServiceProcesses.names(running);
+        return new Result(late, killed, running.isEmpty() ? List.of() : kill());
+    }
+
+    private List<String> kill() {
+        return ServiceProcesses.names(
+                MarkedProcesses.killEach(List.of(processes.marks()), BY_FORCE).left());
+    }
+
+    static long millisSince(long nanos) {
+        return (Boottime.nanos() - nanos) / 1_000_000;
+    }
+}
