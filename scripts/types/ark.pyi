@@ -53,7 +53,7 @@ class Kit(TypedDict, total=False):
     parameters: Dict[str, Parameter]
 
 class HealthWords(TypedDict):
-    health: Literal["healthy", "drifted", "failed", "unanswered", "unknown"]
+    health: Literal["healthy", "drifted", "failed", "stopped", "unanswered", "unknown"]
     reason: NotRequired[str]
     warning: NotRequired[str]
 
