@@ -11,6 +11,7 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.Answer;
 import io.genericark.kitclient.protocol.Observation.Check;
+import io.genericark.kitclient.protocol.Observation.Detail;
 import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.Python;
@@ -262,27 +263,30 @@ class FirstAttemptsTest {
         run("return-exec", KitAction.RESTORE); // proves the check
         Files.delete(shop("return-exec").resolve("running"));
         var removed = run("return-exec", KitAction.REMOVE);
+        var probed = run("return-exec", KitAction.QUICK_CHECK);
         Path running = Files.createFile(shop("return-exec").resolve("running"));
         var restored = run("return-exec", KitAction.RESTORE);
         Files.delete(running);
 
-        assertThat(removed.outcome()).isEqualTo(Outcome.OK);
-        assertThat(removed.warning()).contains("ended with exit code 1", "finds the service stopped");
+        assertThat(removed.reason()).contains("ended with exit code 1");
+        assertThat(List.of(detail(removed), detail(probed))).containsExactly(Detail.RETURNED_FAILURE, Detail.STOPPED);
         assertThat(restored.outcome()).isEqualTo(Outcome.OK);
         assertThat(restored.warning()).contains("finds the service running");
     }
 
-    @Test
-    void aReturnedFailureOfARemoveStandsUnlessTheCheckFindsNoServiceAtAll() {
-        assertThat(run("crashing", KitAction.REMOVE).outcome()).isEqualTo(Outcome.OK);
-        assertThat(run("sick", KitAction.REMOVE).outcome()).isEqualTo(Outcome.BROKEN);
-    }
-
     /** curl exits with 7 without a connection, with 22 after an HTTP error, and with 28 after a timeout. */
     @ParameterizedTest
-    @CsvSource({"curl7, OK", "curl22, BROKEN", "curl28, BROKEN"})
-    void curlTellsACrashedServiceFromASickOne(String kit, Outcome removed) {
-        assertThat(run(kit, KitAction.REMOVE).outcome()).isEqualTo(removed);
+    @CsvSource({"crashing, STOPPED", "sick, NONE", "curl7, STOPPED", "curl22, NONE", "curl28, NONE"})
+    void afterAReturnedFailureOfARemoveTheCheckTellsACrashedServiceFromASickOne(String kit, Detail seen) {
+        var removed = run(kit, KitAction.REMOVE);
+
+        assertThat(removed.outcome()).isEqualTo(Outcome.BROKEN);
+        assertThat(detail(removed)).isEqualTo(Detail.RETURNED_FAILURE);
+        assertThat(detail(run(kit, KitAction.QUICK_CHECK))).isEqualTo(seen);
+    }
+
+    private static Detail detail(FromHost.Finished finished) {
+        return finished.observation().orElseThrow().detail();
     }
 
     @Test

@@ -214,6 +214,9 @@ final class TrueStates {
     /** Lets the guard release one resource, and returns its answer. */
     ActionResult release(Tag tag) {
         var kind = kind(tag);
+        if (type(tag) == Tracking.Type.EXTERNAL) {
+            end(tag); // its remove may not have run
+        }
         if (kind == Kind.UNTRACKED || (kind == Kind.DAEMON && !machine.acting.has(tag) && !machine.remains.runs(tag))) {
             if (machine.acting.has(tag)) {
                 machine.remains.notFound(tag);
