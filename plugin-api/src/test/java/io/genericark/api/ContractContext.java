@@ -38,6 +38,7 @@ public final class ContractContext implements KitContext {
     private volatile Map<String, List<String>> lostNodes = Map.of();
     private volatile Optional<Replicable.Context> replication = Optional.empty();
     private volatile Optional<MovePreparation.Move> move = Optional.empty();
+    private volatile Optional<DaemonProcesses> daemon = Optional.empty();
 
     private ContractContext(String tag, Parameters parameters) {
         this.tag = tag;
@@ -164,6 +165,24 @@ public final class ContractContext implements KitContext {
                 .map(event -> event.getLevel() + " "
                         + MessageFormatter.basicArrayFormat(event.getMessage(), event.getArgumentArray()))
                 .toList();
+    }
+
+    void collectProcessesIn(DaemonProcesses processes) {
+        daemon = Optional.of(processes);
+    }
+
+    @Override
+    public ProcessBuilder processBuilder(List<String> command) {
+        ProcessBuilder builder = KitContext.super.processBuilder(command);
+        daemon.ifPresent(processes -> processes.mark(builder));
+        return builder;
+    }
+
+    @Override
+    public long spawn(List<String> command) throws KitException {
+        long pid = KitContext.super.spawn(command);
+        daemon.ifPresent(processes -> processes.add(pid));
+        return pid;
     }
 
     @Override

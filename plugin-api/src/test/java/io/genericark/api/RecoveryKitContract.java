@@ -14,12 +14,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The contract of every kit, as tests. Extend this class in a kit's test and supply the kit, a resource, and a way to break the
  * resource from outside. The kit and its resource must be new for each test.
  *
+ * <p>For a {@link DaemonKit}, these tests supervise the processes as the runtime does, but as the user who runs them.
+ *
  * <p>Published for vendors as the {@code tests} jar of plugin-api; {@code docs/kits/java.md} has a complete example. It needs
  * JUnit 5 and AssertJ but no runtime. {@code ark kit test} runs further tests on the finished jar.
  */
 public abstract class RecoveryKitContract {
 
     private boolean testHasBegun;
+    private Optional<SupervisedDaemon> daemon = Optional.empty();
 
     /** JUnit calls this only when every {@code @BeforeEach} method has succeeded. */
     @RegisterExtension
@@ -57,12 +60,29 @@ public abstract class RecoveryKitContract {
         return false;
     }
 
+    /** Kills the processes of {@link #resource}, whose kit is a {@link DaemonKit}. Suits {@link #breakResource}. */
+    protected final void killDaemonProcesses() throws Exception {
+        if (!(actions() instanceof SupervisedDaemon supervised)) {
+            throw new IllegalStateException("only the processes of a DaemonKit are known");
+        }
+        supervised.processes(resource()).kill();
+    }
+
+    /** The kit, with what the runtime does for its type. */
+    private RecoveryKit actions() throws Exception {
+        if (!(kit() instanceof DaemonKit declared)) {
+            return kit();
+        }
+        daemon = daemon.or(() -> Optional.of(new SupervisedDaemon(declared)));
+        return daemon.orElseThrow();
+    }
+
     /** Removes the resource if the test has begun. After a set-up that was skipped or has failed, there may be no kit or resource. */
     @AfterEach
     final void takeOutOfService() throws Exception {
         if (testHasBegun) {
             testHasBegun = false;
-            kit().remove(resource());
+            actions().remove(resource());
         }
     }
 
@@ -74,14 +94,14 @@ public abstract class RecoveryKitContract {
 
     @Test
     final void removeSucceedsWhereTheResourceNeverWas() throws Exception {
-        kit().remove(resource());
-        kit().remove(resource());
+        actions().remove(resource());
+        actions().remove(resource());
     }
 
     @Test
     final void restoreIsRepeatableAndSeenByTheCheck() throws Exception {
-        kit().restore(resource());
-        kit().restore(resource());
+        actions().restore(resource());
+        actions().restore(resource());
 
         assertThat(health()).isInstanceOf(Health.Healthy.class);
     }
@@ -89,14 +109,15 @@ public abstract class RecoveryKitContract {
     /** A check judges the resource as it is. It neither repeats a choice that only a restore has to make, nor needs the gate. */
     @Test
     final void aWorkingResourceStaysInServiceWhateverHindersTheNextRestore() throws Exception {
-        kit().restore(resource());
+        actions().restore(resource());
         hinderTheNextRestore();
         assertThat(health()).isInstanceOfAny(Health.Healthy.class, Health.Drifted.class);
-        assertThat(kit().quickCheck(resource().closed())).isInstanceOfAny(Health.Healthy.class, Health.Drifted.class);
+        assertThat(actions().quickCheck(resource().closed()))
+                .isInstanceOfAny(Health.Healthy.class, Health.Drifted.class);
 
         if (kit().abilities().contains(Ability.RECOVER)) {
             try {
-                kit().recover(resource());
+                actions().recover(resource());
             } catch (KitException e) {
                 assertThat(e.what()).isNotBlank();
             }
@@ -107,33 +128,33 @@ public abstract class RecoveryKitContract {
     @Test
     final void aRemovedResourceIsNotHealthy() throws Exception {
         assumeTrue(!isLeftToTheNextNode(), "the next node's restore takes it over");
-        kit().restore(resource());
-        kit().remove(resource());
-        kit().remove(resource());
+        actions().restore(resource());
+        actions().remove(resource());
+        actions().remove(resource());
 
         assertThat(health()).isNotInstanceOf(Health.Healthy.class);
     }
 
     @Test
     final void aBrokenResourceIsFailedWithAReasonAndRestoredAgain() throws Exception {
-        kit().restore(resource());
+        actions().restore(resource());
         breakResource();
         assertThat(health())
                 .isInstanceOfSatisfying(
                         Health.Failed.class,
                         failed -> assertThat(failed.reason()).isNotBlank());
 
-        kit().restore(resource());
+        actions().restore(resource());
         assertThat(health()).isInstanceOf(Health.Healthy.class);
     }
 
     @Test
     final void localRecoveryBringsABrokenResourceBack() throws Exception {
         assumeTrue(kit().abilities().contains(Ability.RECOVER), "the kit has no recover");
-        kit().restore(resource());
+        actions().restore(resource());
         breakResource();
 
-        kit().recover(resource());
+        actions().recover(resource());
 
         assertThat(health()).isInstanceOf(Health.Healthy.class);
     }
@@ -145,34 +166,34 @@ public abstract class RecoveryKitContract {
         assumeTrue(given.isPresent(), "secondResource() returns none");
         ContractContext second = given.get();
         try {
-            kit().restore(second);
+            actions().restore(second);
             assertThat(health()).as("only the second was restored").isNotInstanceOf(Health.Healthy.class);
 
-            kit().restore(resource());
+            actions().restore(resource());
             assertHealthy(second, "the first was restored");
             if (kit().abilities().contains(Ability.RECOVER)) {
-                kit().recover(resource());
+                actions().recover(resource());
                 assertHealthy(second, "the first was recovered");
             }
-            kit().remove(resource());
+            actions().remove(resource());
             assertHealthy(second, "the first was removed");
 
-            kit().restore(resource());
-            kit().remove(second);
+            actions().restore(resource());
+            actions().remove(second);
             assertHealthy(resource(), "the second was removed");
         } finally {
-            kit().remove(second);
+            actions().remove(second);
         }
     }
 
     private void assertHealthy(ContractContext other, String before) throws Exception {
-        assertThat(kit().quickCheck(other)).as(before).isInstanceOf(Health.Healthy.class);
+        assertThat(actions().quickCheck(other)).as(before).isInstanceOf(Health.Healthy.class);
     }
 
     @Test
     final void aClosedGateKeepsTheResourceOutOfService() throws Exception {
         KitException denied = catchThrowableOfType(
-                KitException.class, () -> kit().restore(resource().closed()));
+                KitException.class, () -> actions().restore(resource().closed()));
 
         assertThat(denied).isNotNull();
         assertThat(denied.kind()).isEqualTo(KitException.Kind.DENIED);
@@ -181,6 +202,6 @@ public abstract class RecoveryKitContract {
 
     private Health health() throws Exception {
         assumeTrue(kit().abilities().contains(Ability.QUICK_CHECK), "the kit has no quickCheck");
-        return kit().quickCheck(resource());
+        return actions().quickCheck(resource());
     }
 }

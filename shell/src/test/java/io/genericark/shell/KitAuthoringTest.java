@@ -45,7 +45,7 @@ class KitAuthoringTest {
         assertThat(warned.code()).isZero();
         assertThat(warned.out())
                 .isEqualTo(kit
-                        + ":10: warning:\n  parameter program has no help. Next: describe what it does, and its unit\n"
+                        + ":8: warning:\n  parameter program has no help. Next: describe what it does, and its unit\n"
                         + "1 kit, 0 errors, 1 warning\n");
         assertThat(ark("kit", "lint", kit.toString(), "--strict").code()).isEqualTo(Exit.FAILED.code());
 
@@ -83,12 +83,11 @@ class KitAuthoringTest {
 
     @Test
     void aBrokenPromiseIsExitCode1() throws IOException {
-        Files.writeString(
-                kit,
-                Files.readString(kit)
-                        .replace("'KILL'", "'CONT'")
-                        .replace("'TERM'", "'CONT'")
-                        .replace("15s", "1s"));
+        Files.writeString(kit, """
+                export const kit = { timeouts: { remove: '1s' } };
+                export const restore = () => {};
+                export const remove = (ctx) => ctx.sleep(60000);
+                """);
         var ran = ark("kit", "test", kit.toString(), "--only", "remove-twice", "-o", "json");
         assertThat(ran.code()).isEqualTo(Exit.FAILED.code());
         assertThat(ran.out())

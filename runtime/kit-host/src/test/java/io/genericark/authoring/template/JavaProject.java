@@ -82,7 +82,7 @@ record JavaProject(Path root) {
         }
     }
 
-    /** Runs the tests of a contract class, each on a fresh instance and directory; how many were run. */
+    /** Runs the tests of a contract class, each on a fresh instance; how many were run. */
     int runContract(String className) throws Exception {
         var urls = List.of(classes().toUri(), testClasses().toUri()).stream()
                 .map(JavaProject::url)
@@ -97,9 +97,9 @@ record JavaProject(Path root) {
                 var constructor = test.getDeclaredConstructor();
                 constructor.setAccessible(true);
                 var instance = constructor.newInstance();
-                var directory = test.getDeclaredField("directory");
-                directory.setAccessible(true);
-                directory.set(instance, Files.createTempDirectory(root, "contract"));
+                var hasBegun = contract.getDeclaredField("testHasBegun"); // JUnit sets it, and the clean-up needs it
+                hasBegun.setAccessible(true);
+                hasBegun.set(instance, true);
                 run(method, instance);
                 for (var after : contract.getDeclaredMethods()) {
                     if (after.isAnnotationPresent(AfterEach.class)) {

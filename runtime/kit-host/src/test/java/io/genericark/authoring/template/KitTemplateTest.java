@@ -2,8 +2,10 @@ package io.genericark.authoring.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.genericark.authoring.Scratch;
+import io.genericark.authoring.TrialRun;
 import io.genericark.authoring.conformance.Conformance;
 import io.genericark.authoring.conformance.ContractTest;
 import io.genericark.authoring.conformance.ContractTests;
@@ -12,10 +14,15 @@ import io.genericark.authoring.conformance.Result.Verdict;
 import io.genericark.authoring.conformance.Subject;
 import io.genericark.authoring.lint.Lint;
 import io.genericark.authoring.template.KitTemplate.Names;
+import io.genericark.kitclient.TrialHost;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.Python;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +32,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What `ark kit new` writes works as it is: lint finds nothing, and it keeps every promise in a real kit-host. */
 @Tag("ci")
@@ -90,10 +99,8 @@ class KitTemplateTest {
                 new Subject(
                         "my-service",
                         "",
-                        new TreeMap<>(
-                                Map.of("file", directory.resolve("in-service").toString())),
-                        new TreeMap<>(Map.of(
-                                "file", directory.resolve("also-in-service").toString())),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
                         directory.resolve("no-scripts"),
                         plugins,
                         directory.resolve("secrets"),
@@ -101,6 +108,36 @@ class KitTemplateTest {
                         Optional.empty(),
                         Python.AUTO),
                 ContractTests.all()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JS", "PYTHON", "EXECUTABLE"})
+    void aWorkerThatSavesForSecondsLosesNothing(KitTemplate template) throws Exception {
+        var scripts = directory.resolve("scripts");
+        template.write(NAMES, scripts);
+        var worker = Files.writeString(directory.resolve("worker"), """
+                #!/bin/sh
+                trap 'trap - TERM; sleep 4; touch "$0.saved"; exit' TERM
+                touch "$0.up"
+                while :; do sleep 0.1; done
+                """);
+        Files.setPosixFilePermissions(worker, PosixFilePermissions.fromString("rwx------"));
+        var none = directory.resolve("none");
+        var place = TrialHost.Place.of(scripts, none, none, directory.resolve("trial"), Python.SYSTEM);
+        var target = new TrialRun.Target("worker", "", Map.of("program", worker.toString()));
+
+        try (var trial = TrialRun.open(place, "my-service", _ -> {})) {
+            trial.killAtClose();
+            var restored = trial.run(target, KitAction.RESTORE, trial.timeout(KitAction.RESTORE));
+            assertThat(restored.outcome()).as(restored.reason()).isEqualTo(Outcome.OK);
+            await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(directory.resolve("worker.up")));
+
+            var removed = trial.run(target, KitAction.REMOVE, trial.timeout(KitAction.REMOVE));
+
+            assertThat(directory.resolve("worker.saved")).exists();
+            assertThat(removed.outcome()).isEqualTo(Outcome.OK);
+            assertThat(removed.warning()).isEmpty();
+        }
     }
 
     @Test

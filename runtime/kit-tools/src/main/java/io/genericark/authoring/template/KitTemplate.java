@@ -25,11 +25,7 @@ public enum KitTemplate {
     /** A directory of executables. */
     EXECUTABLE(
             new Part("executable/kit.conf", "@NAME@/kit.conf", Mode.TEXT),
-            new Part("executable/service.sh", "@NAME@/service.sh", Mode.TEXT),
-            new Part("executable/restore", "@NAME@/restore", Mode.PROGRAM),
-            new Part("executable/remove", "@NAME@/remove", Mode.PROGRAM),
-            new Part("executable/quickCheck", "@NAME@/quickCheck", Mode.PROGRAM),
-            new Part("executable/recover", "@NAME@/recover", Mode.PROGRAM)),
+            new Part("executable/restore", "@NAME@/restore", Mode.PROGRAM)),
     /** A Maven project. */
     JAVA(
             new Part("java/pom.xml", "@NAME@/pom.xml", Mode.TEXT),
