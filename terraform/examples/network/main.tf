@@ -45,11 +45,14 @@ module "ark" {
   package       = var.package
   arm64_package = var.arm64_package
 
-  virtual_ip      = "10.99.0.10"
-  route_table_ids = merge({ clients = aws_route_table.clients.id }, { for node, table in aws_route_table.node : node => table.id })
-  service_ports   = [8080]
-  client_cidrs    = [aws_vpc.this.cidr_block]
-  fencing         = "after"
+  virtual_ip = "10.99.0.10"
+  route_table_ids = merge(
+    { clients = aws_route_table.clients.id, public = aws_route_table.public.id },
+    { for node, table in aws_route_table.node : node => table.id },
+  )
+  service_ports = [8080]
+  client_cidrs  = [aws_vpc.this.cidr_block]
+  fencing       = "after"
 }
 
 output "login" {

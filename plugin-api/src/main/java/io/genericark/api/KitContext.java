@@ -95,6 +95,28 @@ public interface KitContext {
     }
 
     /**
+     * Whether a parameter is set to the same value on all nodes of the resource, so that what it describes need not change in a move.
+     *
+     * @param parameter its name
+     * @return false if it is not set, and outside of a restore and of {@link MovePreparation#prepareMove}
+     * @since 0.7.0
+     */
+    default boolean isSameOnAllNodes(String parameter) {
+        return false;
+    }
+
+    /**
+     * Whether another resource of the service names an IP address on this node, and so may add it when the service starts.
+     *
+     * @param address an IPv4 address in dotted form
+     * @return false outside of a restore and of {@link MovePreparation#prepareMove}
+     * @since 0.7.0
+     */
+    default boolean isNamedByService(String address) {
+        return false;
+    }
+
+    /**
      * The nodes of the resource that the cluster has declared lost. They may no longer act, but a machine whose programs all stand still
      * has released nothing, and its kernel keeps answering.
      *

@@ -34,6 +34,8 @@ public final class ContractContext implements KitContext {
     private volatile Optional<Duration> patience = Optional.empty();
     private volatile boolean isUntouched;
     private volatile boolean hasGivenWay;
+    private volatile List<String> shared = List.of();
+    private volatile List<String> addresses = List.of();
     private volatile Ownership ownership = Ownership.UNKNOWN;
     private volatile Map<String, List<String>> lostNodes = Map.of();
     private volatile Optional<Replicable.Context> replication = Optional.empty();
@@ -102,6 +104,28 @@ public final class ContractContext implements KitContext {
     public ContractContext untouched() {
         this.isUntouched = true;
         return this;
+    }
+
+    /** Says that these parameters are the same on all nodes. */
+    public ContractContext sharing(String... names) {
+        this.shared = List.of(names);
+        return this;
+    }
+
+    /** Says that other resources of the service name these addresses. */
+    public ContractContext nextTo(String... named) {
+        this.addresses = List.of(named);
+        return this;
+    }
+
+    @Override
+    public boolean isSameOnAllNodes(String parameter) {
+        return shared.contains(parameter);
+    }
+
+    @Override
+    public boolean isNamedByService(String address) {
+        return addresses.contains(address);
     }
 
     /** Whether the kit has given way. */

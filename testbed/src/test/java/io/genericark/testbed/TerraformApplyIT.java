@@ -211,7 +211,7 @@ class TerraformApplyIT {
         var nodeB = aws.run(FUNCTIONS + "interface office-node-b");
         assertThat(aws.run("""
                         aws ec2 describe-route-tables --query "RouteTables[].Routes[?DestinationCidrBlock=='10.99.0.10/32'].NetworkInterfaceId"
-                        """).lines()).as("targets of the routes").containsExactly(nodeB, nodeB, nodeB);
+                        """).lines()).as("targets of the routes").containsExactly(nodeB, nodeB, nodeB, nodeB);
         assertThat(aws.run(FUNCTIONS + "described 'office-node-*' 'NetworkInterfaces[0].SourceDestCheck'"))
                 .as("source/destination checks")
                 .isEqualTo("False\tFalse");

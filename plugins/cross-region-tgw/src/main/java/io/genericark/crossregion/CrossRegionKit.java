@@ -13,11 +13,11 @@ import io.genericark.api.Preflight;
 import io.genericark.api.Snapshottable;
 import io.genericark.api.Traceable;
 import io.genericark.aws.Ec2Kit;
+import io.genericark.aws.MoveTrial;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
 import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.calls.CallBounds;
-import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Ec2Calls;
 import io.genericark.aws.calls.Endpoints;
 import io.genericark.aws.calls.Parallel;
@@ -154,9 +154,7 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
     private List<Finding> faults(
             KitContext ctx, CrossRegionSettings settings, Observation seen, Reconciliation<VipChange> plan)
             throws KitException {
-        AccessRules access = settings.clients().equals(Clients.UNSPECIFIED)
-                ? AccessRules.NONE
-                : access(ctx, settings, seen, settings.accessRules());
+        AccessRules access = accessOfClients(ctx, settings, seen);
         return new WalkReport(
                         settings,
                         AppliedPlan.of(seen.topology(), plan.changes()),
@@ -221,10 +219,27 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
     }
 
     @Override
-    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, Observation seen) throws KitException {
-        Examination.Trier trier = trier(
-                CrossRegionSettings.of(ctx.parameters()), CallBounds.of(ctx).forDryRuns());
-        return Examination.beforeMove(neededChanges(ctx, seen), trier);
+    protected MoveTrial trialOfMove(KitContext ctx, Observation seen) throws KitException {
+        var _ = neededChanges(ctx, seen);
+        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
+        Examination.Trier trier = trier(settings, CallBounds.of(ctx).forDryRuns());
+        var clients = new RegionClients(
+                settings,
+                seen,
+                own(seen),
+                accessOfClients(ctx, settings, seen),
+                Decision.reconcile(settings, seen),
+                ctx.move().map(Move::peer),
+                "ark vip plan " + ctx.tag() + " --to " + ctx.node());
+        return new Examination(settings, seen).ofMove(clients, trier);
+    }
+
+    /** The access rules, which matter only if the parameters name clients or ports. */
+    private AccessRules accessOfClients(KitContext ctx, CrossRegionSettings settings, Observation seen)
+            throws KitException {
+        return settings.clients().equals(Clients.UNSPECIFIED)
+                ? AccessRules.NONE
+                : access(ctx, settings, seen, settings.accessRules());
     }
 
     private Examination.Trier trier(CrossRegionSettings settings, CallBounds bounds) {

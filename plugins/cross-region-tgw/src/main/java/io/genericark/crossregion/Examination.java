@@ -4,6 +4,7 @@ import io.genericark.api.KitException;
 import io.genericark.api.Preflight;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.aws.Change.Necessity;
+import io.genericark.aws.MoveTrial;
 import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.vip.observe.Observation;
 import io.genericark.aws.vip.plan.PlanFinding;
@@ -19,6 +20,7 @@ import io.genericark.aws.vip.topology.VpcId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -51,28 +53,40 @@ record Examination(CrossRegionSettings wanted, Observation seen) {
 
         addNodes(all);
         addStrangers(all);
-        List<VipChange> writes = new Trial(wanted, seen, own).writes();
-        List<DryRuns.Attempt> attempts = writes.stream()
-                .map(write -> new DryRuns.Attempt(
-                        Trial.name(write),
-                        whenRefused(write, own),
-                        Trial.expected(write),
-                        () -> trier.at(write.place()).make(write)))
-                .toList();
-        all.addAll(DryRuns.of(timeLeft, attempts));
+        Trial.Selection writes = new Trial(wanted, seen, own).writes();
+        all.addAll(DryRuns.of(
+                timeLeft,
+                writes.chosen().stream()
+                        .map(write -> attempt(write, own, trier))
+                        .toList()));
+        if (writes.omitted() > 0) {
+            all.add(new Preflight.Finding(
+                    Severity.UNKNOWN,
+                    writes.omitted() + " more writes",
+                    "they are tried only before a planned move, because dry runs use up the quota that a failover needs",
+                    ""));
+        }
         return all;
     }
 
-    /** The dry runs before a planned move; see {@link Trial#beforeMove}. */
-    static List<List<DryRuns.Attempt>> beforeMove(List<VipChange> needed, Trier trier) {
-        return Trial.beforeMove(needed).stream()
-                .map(alternatives -> alternatives.stream()
-                        .map(write -> new DryRuns.Attempt(
-                                Trial.name(write),
-                                Severity.ERROR,
-                                () -> trier.at(write.place()).make(write)))
-                        .toList())
-                .toList();
+    /** The dry runs before a planned move. */
+    MoveTrial ofMove(RegionClients clients, Trier trier) {
+        return new MoveTrial(
+                clients.writes().stream()
+                        .map(write -> new MoveTrial.Write(
+                                write.step().target(),
+                                Optional.of(Trial.permission(write)),
+                                attempt(write, clients.own(), trier)))
+                        .toList(),
+                clients);
+    }
+
+    private DryRuns.Attempt attempt(VipChange write, Eni own, Trier trier) {
+        return new DryRuns.Attempt(
+                Trial.name(write),
+                whenRefused(write, own),
+                Trial.expected(write),
+                () -> trier.at(write.place()).make(Trial.harmless(write, seen.topology())));
     }
 
     /**

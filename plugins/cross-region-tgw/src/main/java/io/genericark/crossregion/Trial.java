@@ -1,5 +1,6 @@
 package io.genericark.crossregion;
 
+import io.genericark.aws.MoveTrial;
 import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.observe.Observation;
@@ -15,6 +16,7 @@ import io.genericark.aws.vip.topology.Target;
 import io.genericark.aws.vip.topology.TgwRoute;
 import io.genericark.aws.vip.topology.TgwTable;
 import io.genericark.aws.vip.topology.Topology;
+import io.genericark.aws.vip.topology.TopologyIndex;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * Selects writes for the dry runs: of all writes that a restore may need, one of each operation for each VPC and each transit
- * gateway, because dry runs count towards EC2's request quota, too. Pure.
+ * gateway, and those of the other tables in use as far as EC2's request quota can spare them. Pure.
  */
 record Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
 
@@ -37,10 +39,16 @@ record Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
     /** A placeholder for the target of a route that does not exist yet. */
     private static final Optional<String> NOT_CREATED = Optional.of("not created");
 
+    /** Half of EC2's burst for an operation, so that a failover right after a preflight finds the other half. */
+    private static final int MOST_OF_A_QUOTA = 25;
+
     private record Alike(Place place, String operation, String of) {}
 
+    /** @param omitted how many writes to tables in use the quota cannot spare */
+    record Selection(List<VipChange> chosen, int omitted) {}
+
     /** The writes needed if every route pointed elsewhere and this node's source/dest check were on. */
-    List<VipChange> writes() {
+    Selection writes() {
         Map<String, String> owners = new HashMap<>();
         seen.topology()
                 .routeTables()
@@ -49,6 +57,8 @@ record Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
                 .tgwTables()
                 .forEach(table -> owners.put(table.id().value(), table.tgw().value()));
         List<VipChange> chosen = new ArrayList<>();
+        List<VipChange> others = new ArrayList<>();
+        TopologyIndex index = new TopologyIndex(seen.topology());
         Set<Alike> met = new HashSet<>();
         for (VipChange change : Decision.of(wanted, seen, own, elsewhere(seen.topology())).plan().changes().stream()
                 .flatMap(Trial::withReplacement)
@@ -58,23 +68,77 @@ record Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
                     : own.id().value();
             if (met.add(new Alike(change.place(), change.operation(), of))) {
                 chosen.add(change);
+            } else if (isInUse(change, index)) {
+                others.add(change);
             }
         }
-        return chosen;
+        int all = chosen.size() + others.size();
+        for (VipChange change : others) {
+            long taken = chosen.stream()
+                    .filter(it ->
+                            it.place().equals(change.place()) && it.operation().equals(change.operation()))
+                    .count();
+            if (taken < MOST_OF_A_QUOTA) {
+                chosen.add(change);
+            }
+        }
+        return new Selection(chosen, all - chosen.size());
     }
 
-    /** What to try before a planned move. Clients need one write of each list: to the node's VPC, to its gateways, and to its interface. */
-    static List<List<VipChange>> beforeMove(List<VipChange> needed) {
-        return List.of(
-                needed.stream()
-                        .filter(it -> it instanceof RouteChange route && route.to() instanceof NextHop.ToEni)
-                        .toList(),
-                needed.stream()
-                        .filter(it -> it instanceof RouteChange route && route.to() instanceof NextHop.ToAttachment)
-                        .toList(),
-                needed.stream()
-                        .filter(VipChange.SourceDestCheckOff.class::isInstance)
-                        .toList());
+    /** Whether any packets can depend on a write. */
+    static boolean isInUse(VipChange change, TopologyIndex index) {
+        return !(change instanceof RouteChange route)
+                || index.routeTable(route.table())
+                        .map(table -> table.use() == RouteTable.Use.GATEWAY
+                                || !index.subnetsOf(table).isEmpty())
+                        .or(() -> index.tgwTable(route.table())
+                                .map(table -> !table.associations().isEmpty()))
+                        .orElse(true);
+    }
+
+    /** The write with the route's present target, if that works, so that it moves nothing on a server that ignores {@code DryRun}. */
+    static VipChange harmless(VipChange change, Topology topology) {
+        if (!(change instanceof RouteChange it)) {
+            return change;
+        }
+        Stream<NextHop> ofVpc = topology.routeTables().stream()
+                .filter(table -> table.id().equals(it.table()))
+                .flatMap(table -> table.routes().stream())
+                .filter(route -> route.destination().equals(it.destination()) && route.state() == RouteState.ACTIVE)
+                .flatMap(route -> switch (route.target()) {
+                    case Target.Eni(var eni) -> Stream.<NextHop>of(new NextHop.ToEni(eni));
+                    case Target.Tgw(var tgw) -> Stream.<NextHop>of(new NextHop.ToTgw(tgw));
+                    case Target.Endpoint(var id) -> Stream.<NextHop>of(new NextHop.ToEndpoint(id));
+                    case Target.Local _, Target.Other _ -> Stream.<NextHop>empty();
+                });
+        Stream<NextHop> ofGateway = topology.tgwTables().stream()
+                .filter(table -> table.id().equals(it.table()))
+                .flatMap(table -> table.routes().stream())
+                .filter(route -> route.destination().equals(it.destination()) && route.state() == RouteState.ACTIVE)
+                .flatMap(route -> route.attachments().stream())
+                .map(NextHop.ToAttachment::new);
+        NextHop to = Stream.concat(ofVpc, ofGateway).findFirst().orElse(it.to());
+        return new RouteChange(
+                it.place(),
+                it.table(),
+                it.destination(),
+                it.from(),
+                to,
+                it.stage(),
+                it.necessity(),
+                it.after(),
+                it.why());
+    }
+
+    static MoveTrial.Permission permission(VipChange change) {
+        String resource = switch (change) {
+            case RouteChange it ->
+                (it.to() instanceof NextHop.ToAttachment ? "transit-gateway-route-table/" : "route-table/")
+                        + it.table();
+            case VipChange.SourceDestCheckOff it -> "network-interface/" + it.eni();
+        };
+        return new MoveTrial.Permission(
+                change.place().region(), change.place().account(), change.operation(), resource);
     }
 
     /** A change, followed by the replacement of the route if it creates one: a route is created once, and replaced by each takeover. */

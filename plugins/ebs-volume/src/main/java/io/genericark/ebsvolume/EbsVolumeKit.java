@@ -10,9 +10,9 @@ import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
 import io.genericark.api.StandbyCheck;
 import io.genericark.aws.Ec2Kit;
+import io.genericark.aws.MoveTrial;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.calls.CallBounds;
-import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.calls.WarmUpClients;
@@ -115,10 +115,10 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
 
     /** The plan's obstacles do not count, because the owner detaches the volume before the restore. */
     @Override
-    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, ObservedVolume observed) throws KitException {
+    protected MoveTrial trialOfMove(KitContext ctx, ObservedVolume observed) throws KitException {
         Duration limit =
                 Collections.min(List.of(LONGEST_KEY_CHECK, ctx.timeLeft().dividedBy(3)));
-        return List.of(
+        return MoveTrial.needing(
                 examination(ctx, observed, CallBounds.of(ctx).forDryRuns()).trialOfMove(limit));
     }
 

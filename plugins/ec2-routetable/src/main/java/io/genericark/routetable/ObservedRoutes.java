@@ -77,6 +77,11 @@ record ObservedRoutes(String region, Interface own, List<CidrBlock> vpcBlocks, L
             Map<String, String> tags,
             List<Route> routes,
             List<KitException> unreadLists) {
+        /** The {@link #users} of a table without any association, and of the main table without another one. */
+        static final String UNUSED = "no subnet";
+
+        static final String MAIN = "main";
+
         /** Orders routes for the same block as AWS prefers them: a static one first, then one for a prefix list. */
         private static final Comparator<Route> PREFERRED_FIRST = Comparator.comparing(Route::origin)
                 .thenComparing(route -> route.list().isPresent());
@@ -88,6 +93,11 @@ record ObservedRoutes(String region, Interface own, List<CidrBlock> vpcBlocks, L
         Table {
             tags = Map.copyOf(tags);
             routes = List.copyOf(routes);
+        }
+
+        /** Whether any packets can take this table. */
+        boolean isAssociated() {
+            return !users.equals(UNUSED);
         }
 
         /** The route for exactly this block. */

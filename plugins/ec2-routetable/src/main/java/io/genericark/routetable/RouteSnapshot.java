@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * these reads, nor their permissions.
  */
 final class RouteSnapshot {
-    private static final String NODE_TAG = "ark:node";
+    static final String NODE_TAG = "ark:node";
 
     private RouteSnapshot() {}
 

@@ -12,6 +12,7 @@ import io.genericark.api.Preflight.Severity;
 import io.genericark.api.Snapshottable;
 import io.genericark.api.Traceable;
 import io.genericark.aws.Ec2Kit;
+import io.genericark.aws.MoveTrial;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.DryRuns;
@@ -107,39 +108,53 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
         VpcApi trial = trial(settings, observed.region(), CallBounds.of(ctx));
         List<DryRuns.Attempt> attempts = new ArrayList<>();
         for (RouteChange write : RouteTrial.writes(settings, observed)) {
-            attempts.add(new DryRuns.Attempt(
-                    RouteTrial.name(settings, write), whenRefused(write, observed), () -> trial.make(write)));
+            attempts.add(attempt(settings, observed, trial, write, Set.of()));
             RouteTrial.replacement(write)
-                    .ifPresent(later -> attempts.add(new DryRuns.Attempt(
-                            RouteTrial.name(settings, later),
-                            Severity.ERROR,
-                            DryRuns.NO_ROUTE_YET,
-                            () -> trial.make(later))));
+                    .ifPresent(later -> attempts.add(attempt(settings, observed, trial, later, DryRuns.NO_ROUTE_YET)));
         }
         return DryRuns.of(ctx.timeLeft(), attempts);
     }
 
-    /** A restore succeeds with one route, if the interface accepts its packets. */
     @Override
-    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, ObservedRoutes observed) throws KitException {
+    protected MoveTrial trialOfMove(KitContext ctx, ObservedRoutes observed) throws KitException {
+        var _ = neededChanges(ctx, observed);
         RouteTableSettings settings = RouteTableSettings.of(ctx.parameters());
         VpcApi trial = trial(settings, observed.region(), CallBounds.of(ctx).forDryRuns());
-        List<DryRuns.Attempt> routes = new ArrayList<>();
-        List<DryRuns.Attempt> check = new ArrayList<>();
-        for (RouteChange write : neededChanges(ctx, observed)) {
-            (write instanceof RouteChange.SwitchOffSourceDestCheck ? check : routes)
-                    .add(new DryRuns.Attempt(
-                            RouteTrial.name(settings, write), Severity.ERROR, () -> trial.make(write)));
-        }
-        return List.of(routes, check);
+        var clients = new RouteClients(
+                settings,
+                observed,
+                RoutePlan.of(settings, observed),
+                ctx.move().map(Move::peer),
+                api(ctx, settings, observed.region()));
+        return new MoveTrial(
+                clients.writes().stream()
+                        .map(write -> new MoveTrial.Write(
+                                write.step().target(),
+                                Optional.of(RouteTrial.permission(write, observed)),
+                                attempt(settings, observed, trial, write, Set.of())))
+                        .toList(),
+                clients);
     }
 
-    /** The severity of a refused dry run. If the source/dest check is off already, a refusal to switch it off is only a warning. */
+    private static DryRuns.Attempt attempt(
+            RouteTableSettings settings,
+            ObservedRoutes observed,
+            VpcApi trial,
+            RouteChange write,
+            Set<String> expected) {
+        return new DryRuns.Attempt(
+                RouteTrial.name(settings, write),
+                whenRefused(write, observed),
+                expected,
+                () -> trial.make(RouteTrial.harmless(write, observed)));
+    }
+
+    /** The severity of a refused dry run. It is only a warning for a table that nothing uses, and for a source/dest check that is off already. */
     private static Severity whenRefused(RouteChange write, ObservedRoutes observed) {
-        return write instanceof RouteChange.SwitchOffSourceDestCheck
-                        && observed.own().sourceDestCheck() == ObservedRoutes.SourceDestCheck.OFF
-                ? Severity.WARNING
-                : Severity.ERROR;
+        boolean isNeeded = RouteTrial.table(write, observed)
+                .map(ObservedRoutes.Table::isAssociated)
+                .orElse(observed.own().sourceDestCheck() == ObservedRoutes.SourceDestCheck.ON);
+        return isNeeded ? Severity.ERROR : Severity.WARNING;
     }
 
     @Override
@@ -160,8 +175,8 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
             return new ObservedRoutes(region, own, List.of(), List.of());
         }
         checkVpc(settings, own);
-        ObservedRoutes observed =
-                new ObservedRoutes(region, own, api.blocks(own.vpc()), api.tables(own.vpc(), settings));
+        var vpc = Parallel.both(node.scheduler(), () -> api.blocks(own.vpc()), () -> api.tables(own.vpc(), settings));
+        ObservedRoutes observed = new ObservedRoutes(region, own, vpc.first(), vpc.second());
         return observed.without(known.lost(ctx.tag(), settings, observed.routes(settings.vips())));
     }
 

@@ -74,8 +74,7 @@ record RouteTableSettings(
                     "role",
                     ParameterType.TEXT,
                     "ARN of a role to assume in the account that owns the tables, if subnets are shared"),
-            ParameterSpec.optional(
-                    "role-external-id", ParameterType.TEXT, "external id that the role's trust policy requires"),
+            Role.externalIdParameter(),
             Endpoints.parameter("sts-endpoint", "STS"),
             Endpoints.parameter("direct-connect-endpoint", "Direct Connect"));
 
@@ -86,18 +85,8 @@ record RouteTableSettings(
                 given.flag("create-missing") ? Missing.CREATE : Missing.LEAVE,
                 given.text("source-dest-check").equals("keep") ? Check.KEEP : Check.SWITCH_OFF,
                 ParameterReader.unlessAuto(given, "vpc"),
-                role(given),
+                Role.of(given),
                 Endpoints.of(given, "direct-connect-endpoint"),
                 NodeSettings.of(given)));
-    }
-
-    private static Optional<Role> role(Parameters given) {
-        Optional<String> arn = given.find("role");
-        if (arn.isEmpty() && given.find("role-external-id").isPresent()) {
-            throw new IllegalArgumentException(
-                    "parameter role-external-id: it has no effect without the parameter role");
-        }
-        Endpoints endpoints = Endpoints.of(given, "sts-endpoint");
-        return arn.map(it -> new Role(it, given.find("role-external-id"), endpoints));
     }
 }

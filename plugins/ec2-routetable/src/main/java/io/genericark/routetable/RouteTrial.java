@@ -1,5 +1,6 @@
 package io.genericark.routetable;
 
+import io.genericark.aws.MoveTrial;
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
 import io.genericark.routetable.ObservedRoutes.Route;
@@ -62,6 +63,53 @@ final class RouteTrial {
                                 it.region(), it.table(), it.vip(), it.from().to(it.to()), it.to()))
                         : Stream.empty())
                 .toList();
+    }
+
+    /** The write with the target that the clients have now, so that it moves nothing on a server that ignores {@code DryRun}. */
+    static RouteChange harmless(RouteChange write, ObservedRoutes observed) {
+        return switch (write) {
+            case RouteChange.ReplaceRoute it ->
+                new RouteChange.ReplaceRoute(
+                        it.region(), it.table(), it.vip(), it.from(), present(write, it.vip(), observed));
+            case RouteChange.CreateRoute it ->
+                new RouteChange.CreateRoute(it.region(), it.table(), it.vip(), present(write, it.vip(), observed));
+            case RouteChange.SwitchOffSourceDestCheck _ -> write;
+        };
+    }
+
+    /** The interface to which the write's table leads the VIP, or else another table. If none does, no client can be lost. */
+    private static EniId present(RouteChange write, CidrBlock vip, ObservedRoutes observed) {
+        return Stream.concat(table(write, observed).stream(), observed.tables().stream())
+                .flatMap(table -> table.route(vip).stream())
+                .flatMap(route ->
+                        route.state() == ObservedRoutes.State.ACTIVE && route.target() instanceof Target.Eni(EniId eni)
+                                ? Stream.of(eni)
+                                : Stream.empty())
+                .findFirst()
+                .orElse(observed.own().id());
+    }
+
+    /** The table that a write changes, if any. */
+    static Optional<Table> table(RouteChange write, ObservedRoutes observed) {
+        return observed.tables().stream()
+                .filter(table -> switch (write) {
+                    case RouteChange.ReplaceRoute it -> it.table().equals(table.id());
+                    case RouteChange.CreateRoute it -> it.table().equals(table.id());
+                    case RouteChange.SwitchOffSourceDestCheck _ -> false;
+                })
+                .findFirst();
+    }
+
+    static MoveTrial.Permission permission(RouteChange write, ObservedRoutes observed) {
+        String operation = write instanceof RouteChange.CreateRoute ? "CreateRoute" : "ReplaceRoute";
+        return table(write, observed)
+                .map(table -> new MoveTrial.Permission(
+                        write.region(), table.account(), operation, "route-table/" + table.id()))
+                .orElse(new MoveTrial.Permission(
+                        write.region(),
+                        observed.own().account(),
+                        "ModifyNetworkInterfaceAttribute",
+                        "network-interface/" + observed.own().id()));
     }
 
     private static Route elsewhere(Route route, EniId own) {

@@ -126,6 +126,32 @@ record VpcApi(Ec2Calls node, Ec2Calls owner) {
                         .toList());
     }
 
+    /** The node to which an interface belongs, if it has the tag. */
+    Optional<String> nodeOf(EniId eni) throws KitException {
+        return node.find(eni).stream()
+                .flatMap(found -> found.tagSet().stream())
+                .filter(tag -> tag.key().equals(RouteSnapshot.NODE_TAG))
+                .map(Tag::value)
+                .findFirst();
+    }
+
+    /** Whether a subnet takes the main table, because it is associated with none. */
+    boolean hasSubnetWithoutTable(String vpc) throws KitException {
+        List<String> associated = describeTables(vpc).stream()
+                .flatMap(table -> table.associations().stream())
+                .flatMap(association -> Stream.ofNullable(association.subnetId()))
+                .toList();
+        return owner.read(
+                "ec2:DescribeSubnets",
+                "the subnets of " + vpc + " were not read",
+                client -> client
+                        .describeSubnetsPaginator(request -> request.filters(Ec2Calls.filter("vpc-id", vpc))
+                                .overrideConfiguration(owner.readLimit()))
+                        .subnets()
+                        .stream()
+                        .anyMatch(subnet -> !associated.contains(subnet.subnetId())));
+    }
+
     /** Makes one change. */
     void make(RouteChange change) throws KitException {
         switch (change) {
@@ -160,7 +186,7 @@ record VpcApi(Ec2Calls node, Ec2Calls owner) {
                 new TableId(table.routeTableId()),
                 String.valueOf(table.ownerId()),
                 gateway ? ObservedRoutes.Use.GATEWAY : ObservedRoutes.Use.SUBNETS,
-                users.isEmpty() ? "no subnet" : users,
+                users.isEmpty() ? ObservedRoutes.Table.UNUSED : users,
                 table.tags().stream().collect(Collectors.toMap(Tag::key, Tag::value)),
                 table.routes().stream()
                         .flatMap(route -> routes(
@@ -175,7 +201,7 @@ record VpcApi(Ec2Calls node, Ec2Calls owner) {
 
     private static String user(RouteTableAssociation association) {
         return Boolean.TRUE.equals(association.main())
-                ? "main"
+                ? ObservedRoutes.Table.MAIN
                 : Names.firstOf(association.subnetId(), association.gatewayId());
     }
 

@@ -72,7 +72,7 @@ record EipExamination(AddressApi api, AddressApi trial) {
     }
 
     /** A warning if the operating system lacks the private address. It always has the primary one, but not necessarily a further one. */
-    private static Optional<Finding> unconfigured(IpAddress target, ObservedAddresses.Interface own) {
+    static Optional<Finding> unconfigured(IpAddress target, ObservedAddresses.Interface own) {
         boolean primary = own.privateIps().getFirst().address().equals(target);
         return primary || target.mayBeHere()
                 ? Optional.empty()

@@ -8,9 +8,9 @@ import io.genericark.api.KitException;
 import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
 import io.genericark.aws.Ec2Kit;
+import io.genericark.aws.MoveTrial;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.calls.CallBounds;
-import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.calls.WarmUpClients;
 import io.genericark.aws.identity.AwsNode;
@@ -81,18 +81,30 @@ public final class ElasticIpKit extends Ec2Kit<ObservedAddresses, EipChange> imp
 
     /**
      * The state of this node's interface refuses no move: before the restore, a child may assign the private address, and another service
-     * may take its Elastic IP away.
+     * may take its Elastic IP away. An address that only the operating system lacks does, unless another resource may add it.
      */
     @Override
-    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, ObservedAddresses observed) throws KitException {
+    protected MoveTrial trialOfMove(KitContext ctx, ObservedAddresses observed) throws KitException {
         EipSettings settings = EipSettings.of(ctx.parameters());
         EipPlan.requireAddress(settings, observed);
+        Optional<EipChange.Associate> association = EipPlan.association(settings, observed);
+        Optional<Finding> unanswered = association
+                .filter(it -> !ctx.isNamedByService(it.privateIp().toString()))
+                .flatMap(it -> EipExamination.unconfigured(it.privateIp(), observed.own()));
+        if (unanswered.isPresent()) {
+            Finding it = unanswered.get();
+            throw new KitException(
+                    KitException.Kind.DENIED,
+                    "the move would cut off the clients of the " + it.what(),
+                    it.why(),
+                    it.next());
+        }
         AddressApi trial = new AddressApi(node.ec2Trial(
                 settings.node(),
                 observed.region(),
                 Optional.empty(),
                 CallBounds.of(ctx).forDryRuns()));
-        return List.of(EipPlan.association(settings, observed).stream()
+        return MoveTrial.needing(association.stream()
                 .map(it -> EipExamination.attempt(trial, it))
                 .toList());
     }

@@ -1,6 +1,7 @@
 package io.genericark.elasticip;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.KitException;
@@ -147,5 +148,17 @@ final class ElasticIpKitOnAwsSimTest extends ElasticIpKitContract {
                 .filteredOn(finding -> finding.severity() != Preflight.Severity.OK)
                 .extracting(finding -> finding.severity() + " " + finding.what())
                 .containsExactly("UNKNOWN ec2:DisassociateAddress");
+    }
+
+    @Test
+    void aMoveIsRefusedIfNothingGivesTheOperatingSystemThePrivateAddress() throws KitException {
+        ec2().assignPrivateIpAddresses(r -> r.networkInterfaceId(a().eni()).privateIpAddresses("10.0.1.77"));
+        eip().leadingTo(b());
+        Run run = on(a(), "private-ip=10.0.1.77");
+
+        assertThatThrownBy(() -> run.kit().prepareMove(run.ctx()))
+                .hasMessageContainingAll("10.0.1.77", "no client is answered", "ip address add");
+
+        run.kit().prepareMove(run.ctx().nextTo("10.0.1.77"));
     }
 }

@@ -2,16 +2,15 @@ package io.genericark.privateip;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.api.Preflight.Severity;
 import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
 import io.genericark.aws.network.IpAddress;
 import io.genericark.privateip.ObservedInterface.Interface;
 import io.genericark.privateip.ObservedInterface.Location;
 import java.util.Optional;
-import java.util.Set;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.NetworkInterfaceAttachment;
 
@@ -24,6 +23,9 @@ record InterfaceApi(Ec2Calls ec2) {
     private static final String TEST_NET_1 = "192.0.2.1";
 
     private static final String TEST_NET_2 = "198.51.100.1";
+
+    /** The largest subnet that could contain the first one. */
+    private static final CidrBlock AROUND_TEST_NET_1 = CidrBlock.parse("192.0.0.0/16");
 
     Interface networkInterface(EniId eni) throws KitException {
         NetworkInterface found = ec2.networkInterface(eni);
@@ -39,9 +41,11 @@ record InterfaceApi(Ec2Calls ec2) {
 
     /** Finds which interface has the address. Makes no call if this node's own interface has it. */
     Location locate(IpAddress ip, Interface own) throws KitException {
-        return own.addresses().contains(ip)
-                ? new Location.Here()
-                : new Location.Elsewhere(block(own.subnet()), holder(ip, own.vpc()));
+        if (own.addresses().contains(ip)) {
+            return new Location.Here();
+        }
+        var found = Parallel.both(ec2.bounds().scheduler(), () -> block(own.subnet()), () -> holder(ip, own.vpc()));
+        return new Location.Elsewhere(found.first(), found.second());
     }
 
     private CidrBlock block(String subnet) throws KitException {
@@ -82,12 +86,13 @@ record InterfaceApi(Ec2Calls ec2) {
     }
 
     /** Stands in for a dry run, which this action lacks: it asks for an address outside the subnet, which EC2 rejects. */
-    DryRuns.Attempt trial(EniId to, CidrBlock subnet) {
-        String outside = subnet.contains(CidrBlock.parse(TEST_NET_1)) ? TEST_NET_2 : TEST_NET_1;
-        return new DryRuns.Attempt(
+    DryRuns.Attempt trial(Interface own) {
+        EniId to = own.id();
+        String outside =
+                AROUND_TEST_NET_1.contains(CidrBlock.parse(own.primary().toString())) ? TEST_NET_2 : TEST_NET_1;
+        return DryRuns.Attempt.invalid(
                 ASSIGN + " on " + to,
-                Severity.ERROR,
-                Set.of("InvalidParameterValue"),
+                "InvalidParameterValue",
                 () -> ec2.write(
                         ASSIGN,
                         to + " was not tried",

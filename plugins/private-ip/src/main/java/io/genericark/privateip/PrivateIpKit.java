@@ -8,12 +8,11 @@ import io.genericark.api.KitException;
 import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
 import io.genericark.aws.Ec2Kit;
+import io.genericark.aws.MoveTrial;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.DryRuns;
-import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
-import io.genericark.aws.calls.PolicySimulation;
 import io.genericark.aws.calls.WarmUpClients;
 import io.genericark.aws.identity.AwsNode;
 import io.genericark.aws.network.EniId;
@@ -59,29 +58,18 @@ public final class PrivateIpKit extends Ec2Kit<ObservedInterface, AddressChange>
         ctx.log().info("the address stays assigned until another node takes it over");
     }
 
-    /** AssignPrivateIpAddresses has no dry run, so this asks IAM whether it is allowed. */
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, observed -> {
-            PolicySimulation iam = node.simulation(
-                    PrivateIpSettings.of(ctx.parameters()).node(), observed.region(), CallBounds.of(ctx));
-            String eni = "ec2:%s:%s:network-interface/%s"
-                    .formatted(
-                            observed.region(),
-                            observed.own().account(),
-                            observed.own().id());
-            return List.of(
-                    Parallel.call(ctx.timeLeft(), "the policy simulation", () -> iam.of(InterfaceApi.ASSIGN, eni)));
-        });
+        return examine(ctx, observed -> DryRuns.of(ctx.timeLeft(), List.of(trial(ctx, observed))));
     }
 
     @Override
-    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, ObservedInterface observed) throws KitException {
-        return !neededChanges(ctx, observed).isEmpty()
-                        && observed.location() instanceof ObservedInterface.Location.Elsewhere it
-                ? List.of(
-                        List.of(api(ctx, observed.region()).trial(observed.own().id(), it.subnet())))
-                : List.of();
+    protected MoveTrial trialOfMove(KitContext ctx, ObservedInterface observed) throws KitException {
+        return MoveTrial.needing(neededChanges(ctx, observed).isEmpty() ? List.of() : List.of(trial(ctx, observed)));
+    }
+
+    private DryRuns.Attempt trial(KitContext ctx, ObservedInterface observed) throws KitException {
+        return api(ctx, observed.region()).trial(observed.own());
     }
 
     @Override

@@ -38,9 +38,4 @@ final class PrivateIpFaultsTest extends FaultsContract {
     protected String write() {
         return "AssignPrivateIpAddresses";
     }
-
-    @Override
-    protected String trial() {
-        return "SimulatePrincipalPolicy";
-    }
 }

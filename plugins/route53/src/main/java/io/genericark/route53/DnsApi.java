@@ -2,15 +2,14 @@ package io.genericark.route53;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.api.Preflight.Severity;
 import io.genericark.aws.calls.AwsCall;
 import io.genericark.aws.calls.AwsErrors;
 import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.DryRuns;
+import io.genericark.aws.network.IpAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.route53.Route53Client;
@@ -38,8 +37,7 @@ record DnsApi(String region, Route53Client client, CallBounds bounds, Turn turn)
     private static final String PAGE = "100";
 
     /** Explains the rejected call to whoever finds it in CloudTrail. */
-    private static final String TRIAL =
-            "ark tests before a planned move whether it can write; this batch must be rejected";
+    private static final String TRIAL = "ark tests whether it can write; this batch must be rejected";
 
     /** A change that Route 53 has accepted. */
     record Accepted(String changeId, State state) {}
@@ -146,20 +144,20 @@ record DnsApi(String region, Route53Client client, CallBounds bounds, Turn turn)
 
     /**
      * Stands in for a dry run, which Route 53 lacks. It documents that it rejects a batch which deletes the same record twice, and that a
-     * rejected batch changes nothing.
+     * rejected batch changes nothing. The record has an address for documentation, so it does not exist either.
      */
-    DryRuns.Attempt trial(RecordWrite write) {
+    DryRuns.Attempt trial(String zone, DnsName name, RecordType type) {
         String action = "route53:ChangeResourceRecordSets";
-        String what = "zone " + write.zone() + " was not tried";
-        Change deletion = change(ChangeAction.DELETE, write.to());
-        return new DryRuns.Attempt(
-                action + " in zone " + write.zone(), Severity.ERROR, Set.of("InvalidChangeBatch"), () -> {
-                    turn.await(what);
-                    var _ = AwsCall.write(action, region, what)
-                            .run(() -> client.changeResourceRecordSets(request -> request.hostedZoneId(write.zone())
-                                    .changeBatch(batch -> batch.comment(TRIAL).changes(deletion, deletion))
-                                    .overrideConfiguration(bounds.forDryRuns().write())));
-                });
+        String what = "zone " + zone + " was not tried";
+        IpAddress unused = IpAddress.parse(type == RecordType.A ? "192.0.2.0" : "2001:db8::");
+        Change deletion = change(ChangeAction.DELETE, RecordSet.of(name, unused, 1));
+        return DryRuns.Attempt.invalid(action + " in zone " + zone, "InvalidChangeBatch", () -> {
+            turn.await(what);
+            var _ = AwsCall.write(action, region, what)
+                    .run(() -> client.changeResourceRecordSets(request -> request.hostedZoneId(zone)
+                            .changeBatch(batch -> batch.comment(TRIAL).changes(deletion, deletion))
+                            .overrideConfiguration(bounds.forDryRuns().write())));
+        });
     }
 
     State state(String changeId) throws KitException {

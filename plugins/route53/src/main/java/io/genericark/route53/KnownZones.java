@@ -1,6 +1,7 @@
 package io.genericark.route53;
 
 import io.genericark.api.KitException;
+import io.genericark.aws.calls.Role;
 import io.genericark.aws.network.IpAddress;
 import io.genericark.route53.Route53Settings.ZoneName;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ final class KnownZones {
 
     private final Map<Key, Found> zones = new ConcurrentHashMap<>();
 
-    private record Key(String place, ZoneName.Name name) {}
+    private record Key(String place, Optional<Role> role, ZoneName.Name name) {}
 
     /**
      * A zone.
@@ -77,6 +78,7 @@ final class KnownZones {
         return new Key(
                 settings.region().orElse("")
                         + settings.endpoint().map(Object::toString).orElse(""),
+                settings.role(),
                 name);
     }
 }

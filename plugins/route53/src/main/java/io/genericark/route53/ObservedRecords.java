@@ -2,6 +2,7 @@ package io.genericark.route53;
 
 import io.genericark.aws.network.IpAddress;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The observed state.
@@ -16,5 +17,14 @@ record ObservedRecords(String zone, IpAddress address, long ttlSeconds, List<Rec
     ObservedRecords {
         records = List.copyOf(records);
         remarks = List.copyOf(remarks);
+    }
+
+    ObservedRecords with(String remark) {
+        return new ObservedRecords(
+                zone,
+                address,
+                ttlSeconds,
+                records,
+                Stream.concat(remarks.stream(), Stream.of(remark)).toList());
     }
 }

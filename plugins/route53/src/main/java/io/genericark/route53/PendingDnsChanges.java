@@ -15,14 +15,11 @@ import java.util.function.LongSupplier;
  */
 final class PendingDnsChanges {
 
-    private static final String USUAL = "Next: nothing; the change is being tracked";
-    private static final String UNUSUAL = "That is unusually long. Next: check the AWS Health Dashboard for Route 53";
-
     private final Map<String, Followed> byTag = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
 
     /** @param remark stays the same until the next question, because each new text is an event */
-    private record Followed(String changeId, long askedAt, int asked, String remark) {}
+    private record Followed(String changeId, long askedAt, int asked, Optional<String> remark) {}
 
     PendingDnsChanges(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -33,7 +30,7 @@ final class PendingDnsChanges {
         if (change.state() == State.INSYNC) {
             byTag.remove(tag);
         } else {
-            byTag.put(tag, new Followed(change.changeId(), nanoTime.getAsLong(), 0, pending(change.changeId(), USUAL)));
+            byTag.put(tag, new Followed(change.changeId(), nanoTime.getAsLong(), 0, Optional.empty()));
         }
     }
 
@@ -41,7 +38,7 @@ final class PendingDnsChanges {
         byTag.remove(tag);
     }
 
-    /** The warning about the resource's change, if any; asks Route 53 when the interval is over. */
+    /** The warning if the resource's change is overdue or unknown; asks Route 53 when the interval is over. */
     Optional<String> remark(String tag, DnsApi api, Tries tries) {
         Followed followed = byTag.get(tag);
         if (followed == null) {
@@ -49,26 +46,28 @@ final class PendingDnsChanges {
         }
         long now = nanoTime.getAsLong();
         if (now - followed.askedAt() < tries.interval().toNanos()) {
-            return Optional.of(followed.remark());
+            return followed.remark();
         }
         String id = followed.changeId();
         int asked = followed.asked() + 1;
-        String remark;
+        Optional<String> remark;
         try {
             if (api.state(id) == State.INSYNC) {
                 byTag.remove(tag, followed);
                 return Optional.empty();
             }
-            remark = pending(id, asked >= tries.count() ? UNUSUAL : USUAL);
+            remark = asked >= tries.count() ? Optional.of(overdue(id)) : Optional.empty();
         } catch (KitException e) {
-            remark = "Route 53 has accepted change " + id + ", but its state is unknown: " + e.getMessage();
+            remark =
+                    Optional.of("Route 53 has accepted change " + id + ", but its state is unknown: " + e.getMessage());
         }
         byTag.replace(tag, followed, new Followed(id, now, asked, remark));
-        return Optional.of(remark);
+        return remark;
     }
 
-    private static String pending(String changeId, String advice) {
+    private static String overdue(String changeId) {
         return "Route 53 has accepted change " + changeId
-                + ", but some of its name servers may still return the old address (PENDING). " + advice;
+                + ", but some of its name servers may still return the old address (PENDING)."
+                + " That is unusually long. Next: check the AWS Health Dashboard for Route 53";
     }
 }

@@ -9,6 +9,7 @@ import io.genericark.api.KitException.Kind;
 import io.genericark.api.Ownership;
 import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
+import io.genericark.aws.MoveTrial;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ReconcilingKit;
 import io.genericark.aws.RetryPolicy;
@@ -17,7 +18,6 @@ import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
-import io.genericark.aws.calls.PolicySimulation;
 import io.genericark.aws.calls.RequestBudget;
 import io.genericark.aws.calls.WarmUpClients;
 import io.genericark.aws.identity.InstanceMetadata;
@@ -36,7 +36,7 @@ import software.amazon.awssdk.services.route53.Route53Client;
 
 /**
  * The kit {@code route53}. In service means that Route 53 has the record with the address. A change is in service as soon as Route 53
- * has accepted it, with a warning until it is INSYNC. {@code remove} keeps the record: the next node replaces it.
+ * has accepted it, with a warning if it takes unusually long to become INSYNC. {@code remove} keeps the record: the next node replaces it.
  *
  * <p>Caches known zones and tracks accepted changes in memory; both can be lost.
  */
@@ -103,18 +103,9 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
                         ctx.parameters().text("name"));
     }
 
-    /** Route 53 has no dry run, so this asks IAM whether the write is allowed. */
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, observed -> {
-            Route53Settings settings = Route53Settings.of(ctx.parameters());
-            PolicySimulation simulation = new PolicySimulation(clients, placeOfIam(settings), CallBounds.of(ctx));
-            return List.of(Parallel.call(
-                    ctx.timeLeft(),
-                    "the policy simulation",
-                    () -> simulation.of(
-                            "route53:ChangeResourceRecordSets", "route53:::hostedzone/" + observed.zone())));
-        });
+        return examine(ctx, observed -> DryRuns.of(ctx.timeLeft(), List.of(trial(ctx, observed))));
     }
 
     @Override
@@ -122,10 +113,21 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
         return region.of(Route53Settings.of(ctx.parameters()));
     }
 
+    /** A record with a fixed address is right wherever the service runs. The other parameters only say how to reach it. */
     @Override
-    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, ObservedRecords observed) throws KitException {
-        DnsApi api = api(ctx, Route53Settings.of(ctx.parameters()));
-        return List.of(neededChanges(ctx, observed).stream().map(api::trial).toList());
+    protected boolean isSameEverywhere(KitContext ctx) throws KitException {
+        return Route53Settings.of(ctx.parameters()).address().isPresent()
+                && Stream.of("name", "zone", "address").allMatch(ctx::isSameOnAllNodes);
+    }
+
+    @Override
+    protected MoveTrial trialOfMove(KitContext ctx, ObservedRecords observed) throws KitException {
+        return MoveTrial.needing(neededChanges(ctx, observed).isEmpty() ? List.of() : List.of(trial(ctx, observed)));
+    }
+
+    private DryRuns.Attempt trial(KitContext ctx, ObservedRecords observed) throws KitException {
+        Route53Settings settings = Route53Settings.of(ctx.parameters());
+        return api(ctx, settings).trial(observed.zone(), settings.name(), settings.type());
     }
 
     @Override
@@ -143,9 +145,25 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
         }
     }
 
-    /** Retries temporary failures as often, and at such intervals, as {@code ROUTE53_RECORDCHECK_...} says. */
     @Override
     protected ObservedRecords observe(KitContext ctx) throws KitException {
+        Route53Settings settings = Route53Settings.of(ctx.parameters());
+        ObservedRecords observed = survey(ctx);
+        return pendingChanges
+                .remark(
+                        ctx.tag(),
+                        api(ctx, settings),
+                        Tunables.read(settings.tunables()).changeId())
+                .map(observed::with)
+                .orElse(observed);
+    }
+
+    /**
+     * Reads without the state of the last change, which says nothing about this node. Retries temporary failures as often, and at such
+     * intervals, as {@code ROUTE53_RECORDCHECK_...} says.
+     */
+    @Override
+    protected ObservedRecords survey(KitContext ctx) throws KitException {
         Route53Settings settings = Route53Settings.of(ctx.parameters());
         Tunables tunables = Tunables.read(settings.tunables());
         for (int check = 1; ; check++) {
@@ -175,11 +193,7 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
         DnsApi api = api(ctx, settings);
         IpAddress address = address(settings);
         KnownZones.Found zone = zones.find(settings, address, api);
-        List<String> remarks = Stream.of(
-                        zone.warning().stream(),
-                        pendingChanges.remark(ctx.tag(), api, tunables.changeId()).stream(),
-                        tunables.problems().stream())
-                .flatMap(texts -> texts)
+        List<String> remarks = Stream.concat(zone.warning().stream(), tunables.problems().stream())
                 .toList();
         try {
             return new ObservedRecords(
@@ -208,7 +222,9 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
 
     @Override
     protected void awaitTurn(KitContext ctx, RecordWrite change) throws KitException {
-        budget.take(ctx.timeLeft(), "record " + change.to().name() + " was not written");
+        String unwritten = "record " + change.to().name() + " was not written";
+        clients.awaitRole(place(Route53Settings.of(ctx.parameters())), unwritten);
+        budget.take(ctx.timeLeft(), unwritten);
     }
 
     @Override
@@ -218,7 +234,7 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
     }
 
     private DnsApi api(KitContext ctx, Route53Settings settings) throws KitException {
-        AwsClients.Place place = new AwsClients.Place(region.of(settings), settings.endpoint());
+        AwsClients.Place place = place(settings);
         return new DnsApi(
                 place.region(),
                 clients.writer(Route53Client.class, Route53Client::builder, place),
@@ -226,13 +242,8 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
                 what -> budget.take(ctx.timeLeft(), what));
     }
 
-    /** Where to call IAM and STS. An endpoint of Route 53 does not serve them; one that serves all of AWS, such as a simulator, does. */
-    private AwsClients.Place placeOfIam(Route53Settings settings) throws KitException {
-        return new AwsClients.Place(region.of(settings), settings.endpoint().filter(Route53Kit::servesAll));
-    }
-
-    static boolean servesAll(URI endpoint) {
-        return !String.valueOf(endpoint.getHost()).contains("route53");
+    private AwsClients.Place place(Route53Settings settings) throws KitException {
+        return new AwsClients.Place(region.of(settings), settings.endpoint(), settings.role());
     }
 
     private IpAddress address(Route53Settings settings) throws KitException {

@@ -5,6 +5,8 @@ import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
 import io.genericark.api.Parameters;
 import io.genericark.aws.calls.CallBounds;
+import io.genericark.aws.calls.Endpoints;
+import io.genericark.aws.calls.Role;
 import io.genericark.aws.identity.ParameterReader;
 import io.genericark.aws.network.IpAddress;
 import java.net.URI;
@@ -20,6 +22,7 @@ import java.util.regex.Pattern;
  * @param type of the record
  * @param tunables the file of {@link Tunables}
  * @param region that of the API; that of this node's partition if empty
+ * @param role the role for all calls to Route 53; this node's own credentials if empty
  */
 record Route53Settings(
         DnsName name,
@@ -29,7 +32,8 @@ record Route53Settings(
         Path tunables,
         Optional<String> region,
         Optional<URI> endpoint,
-        Optional<String> imds) {
+        Optional<String> imds,
+        Optional<Role> role) {
 
     /** How an operator names a zone. */
     sealed interface ZoneName {
@@ -72,6 +76,10 @@ record Route53Settings(
                     ParameterType.TEXT,
                     ParameterReader.AUTO,
                     "region of the Route 53 API: auto = us-east-1, or that of this node's partition"),
+            ParameterSpec.optional(
+                    "role", ParameterType.TEXT, "ARN of a role to assume in the account that owns the zone"),
+            Role.externalIdParameter(),
+            Endpoints.parameter("sts-endpoint", "STS"),
             ParameterSpec.optional("endpoint", ParameterType.TEXT, "custom URL of the Route 53 API"),
             ParameterSpec.optional(
                     "imds", ParameterType.TEXT, "URL of the instance metadata service instead of 169.254.169.254"),
@@ -89,7 +97,8 @@ record Route53Settings(
                     Path.of(given.text("tunables")),
                     ParameterReader.unlessAuto(given, "region"),
                     given.find("endpoint").map(URI::create),
-                    given.find("imds"));
+                    given.find("imds"),
+                    Role.of(given));
         });
     }
 

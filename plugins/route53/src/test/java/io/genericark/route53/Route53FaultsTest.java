@@ -76,9 +76,4 @@ final class Route53FaultsTest extends FaultsContract {
     protected String write() {
         return "ChangeResourceRecordSets";
     }
-
-    @Override
-    protected String trial() {
-        return "SimulatePrincipalPolicy";
-    }
 }

@@ -1,9 +1,12 @@
 package io.genericark.route53;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.api.Health;
 import io.genericark.api.KitException;
+import io.genericark.api.Ownership;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.aws.calls.RequestBudget;
@@ -14,7 +17,7 @@ import io.genericark.awssim.faults.CallLog.Outcome;
 import io.genericark.awssim.faults.Fault;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -58,34 +61,39 @@ final class Route53KitOnAwsSimTest extends Route53KitContract {
     }
 
     @Test
-    @DisplayName("a preflight has IAM say whether the record may be written, and writes nothing")
-    void simulated() throws KitException {
+    void aPreflightSendsTheInvalidRequestOfAMoveAndChangesNothing() throws KitException {
+        zone().with(RRType.A, 10, nodes().b().privateIp());
         Run run = on(nodes().a());
         assertThat(write(run).severity()).isEqualTo(Severity.OK);
+        run.kit().prepareMove(run.ctx());
+        assertThat(aws.sim().log().calls(WRITE).stream()
+                        .map(call -> call.parameters())
+                        .distinct())
+                .hasSize(1);
+        assertWrites(WRITE, WRITE);
+        assertThat(write(on(nodes().b())).severity()).isEqualTo(Severity.OK);
+        assertThat(zone().values(RRType.A)).isEqualTo(nodes().b().privateIp());
+
         aws.disturb(WRITE, AwsUnderTest.Trouble.DENIED, 1);
         Finding denied = write(run);
         assertThat(denied.severity()).isEqualTo(Severity.ERROR);
-        assertThat(denied.why())
-                .contains("lacks route53:ChangeResourceRecordSets on arn:aws:route53:::hostedzone/" + zone().id());
-        aws.disturb("SimulatePrincipalPolicy", AwsUnderTest.Trouble.DENIED, 1);
-        Finding unknown = write(run);
-        assertThat(unknown.severity()).isEqualTo(Severity.UNKNOWN);
-        assertThat(unknown.next()).contains("allow iam:SimulatePrincipalPolicy");
-        assertThat(aws.calls()).doesNotContain(WRITE);
+        assertThat(denied.why()).contains("lacks route53:ChangeResourceRecordSets");
     }
 
     @Test
-    void anOrganizationSeesTheWriteInTheRegionOfRoute53() throws KitException {
-        aws.sim().world().accounts().restrictRegions(Set.of("us-east-1"));
-        assertThat(write(on(nodes().a())).severity()).isEqualTo(Severity.OK);
+    void anUnexpectedRejectionOfTheInvalidRequestIsUnknownAndRefusesNoMove() throws KitException {
+        Run run = on(nodes().a());
+        aws.sim().faults().add(Fault.on(Fault.ANY, WRITE).error("InvalidInput", 400));
 
-        aws.sim().world().accounts().restrictRegions(Set.of("ap-northeast-1"));
-        assertThat(write(on(nodes().a())).severity()).isEqualTo(Severity.UNKNOWN);
+        run.kit().prepareMove(run.ctx());
+
+        assertThat(write(run).severity()).isEqualTo(Severity.UNKNOWN);
+        assertThat(write(run).why()).contains("InvalidInput");
     }
 
     private static Finding write(Run run) throws KitException {
         return run.kit().preflight(run.ctx()).stream()
-                .filter(finding -> finding.what().equals("route53:ChangeResourceRecordSets"))
+                .filter(finding -> finding.what().startsWith("route53:ChangeResourceRecordSets"))
                 .findFirst()
                 .orElseThrow();
     }
@@ -160,5 +168,53 @@ final class Route53KitOnAwsSimTest extends Route53KitContract {
         await().atMost(LONG)
                 .until(() -> aws.sim().log().calls(WRITE).stream().anyMatch(call -> call.outcome() == Outcome.PENDING));
         return restore;
+    }
+
+    @Test
+    void aRecordThatAllNodesShareNeedsNoApiOnceItWasInService() throws KitException {
+        zone().with(RRType.A, 10, "10.99.0.10");
+        aws.sim().faults().add(Fault.on(Fault.ANY, "List*").error("ServiceUnavailable", 503));
+        var failover =
+                new Ownership(Optional.of("node-a"), Optional.of("node-b"), Optional.empty(), Ownership.Cause.FAILOVER);
+        Run run = on(nodes().a(), "address=10.99.0.10", "call-timeout=1s");
+        run.ctx().sharing("name", "zone", "address").owned(failover).callsAtMost(Duration.ofSeconds(1));
+
+        run.kit().prepareMove(run.ctx());
+        run.kit().restore(run.ctx());
+
+        assertThat(run.ctx().warnings())
+                .singleElement()
+                .asString()
+                .contains("cannot use us-east-1", "same on all nodes");
+        aws.forgetCalls();
+        assertThat(run.kit().quickCheck(run.ctx())).isInstanceOf(Health.Unknown.class);
+        assertThat(aws.calls()).as("the service waits for the first check").isEmpty();
+
+        Run own = on(nodes().a(), "address=10.99.0.10");
+        own.ctx().sharing("name", "zone").owned(failover);
+        assertThatThrownBy(() -> own.kit().restore(own.ctx())).hasMessageContaining("ServiceUnavailable");
+        Run first = on(nodes().a(), "address=10.99.0.10");
+        first.ctx().sharing("name", "zone", "address");
+        assertThatThrownBy(() -> first.kit().restore(first.ctx())).hasMessageContaining("ServiceUnavailable");
+
+        aws.sim().faults().clear();
+        assertThat(run.kit().quickCheck(run.ctx())).isEqualTo(Health.healthy());
+    }
+
+    @Test
+    void aZoneOfAnotherAccountIsReadAndWrittenWithTheRole() throws KitException {
+        String role = "arn:aws:iam::222222222222:role/dns";
+        aws.sim().world().accounts().addRole(role, Optional.of("office"));
+        aws.sim().faults().add(Fault.on(Fault.ANY, "List*").by(KIT_KEY).denied());
+        aws.sim().faults().add(Fault.on(Fault.ANY, WRITE).by(KIT_KEY).denied());
+        Run run = on(nodes().a(), "role=" + role, "role-external-id=office", "sts-endpoint=" + aws.endpoint());
+
+        run.kit().prepareMove(run.ctx());
+        run.kit().restore(run.ctx());
+
+        assertThat(zone().values(RRType.A)).isEqualTo(nodes().a().privateIp());
+        Run stranger = on(nodes().a(), "role=" + role, "sts-endpoint=" + aws.endpoint());
+        assertThatThrownBy(() -> stranger.kit().restore(stranger.ctx()))
+                .hasMessageContaining("cannot assume role " + role);
     }
 }

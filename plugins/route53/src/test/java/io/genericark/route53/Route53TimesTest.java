@@ -57,22 +57,22 @@ final class Route53TimesTest {
     private Path directory = Path.of("");
 
     @Test
-    @DisplayName("a PENDING change is in service with a warning, is asked for every 20 s, and is forgotten when INSYNC")
+    @DisplayName("a PENDING change is no warning, is asked for every 20 s, and is forgotten when INSYNC")
     void pending() throws KitException {
         ContractContext ctx = resource("db", "10.0.0.1");
         kit.restore(ctx);
-        assertThat(ctx.warnings()).singleElement().asString().contains("PENDING");
-        String first = warning(ctx);
-        assertThat(first).contains("PENDING").contains("being tracked");
+        assertThat(ctx.warnings()).isEmpty();
+        assertThat(kit.quickCheck(ctx)).isEqualTo(Health.healthy());
         assertThat(calls("GetChange")).isEmpty();
 
         pass(Duration.ofSeconds(20));
-        assertThat(warning(ctx)).isEqualTo(first);
-        assertThat(warning(ctx)).contains("PENDING");
+        assertThat(kit.quickCheck(ctx)).isEqualTo(Health.healthy());
+        assertThat(kit.quickCheck(ctx)).isEqualTo(Health.healthy());
         assertThat(calls("GetChange")).hasSize(1);
 
         pass(DNS_DELAY);
         assertThat(kit.quickCheck(ctx)).isEqualTo(Health.healthy());
+        pass(DNS_DELAY);
         assertThat(kit.quickCheck(ctx)).isEqualTo(Health.healthy());
         assertThat(calls("GetChange")).hasSize(2);
     }
@@ -84,9 +84,10 @@ final class Route53TimesTest {
         ContractContext ctx = resource("db", "10.0.0.1");
         kit.restore(ctx);
         pass(Duration.ofSeconds(1));
-        assertThat(warning(ctx)).doesNotContain("unusually long");
+        assertThat(kit.quickCheck(ctx)).isEqualTo(Health.healthy());
         pass(Duration.ofSeconds(1));
         assertThat(warning(ctx)).contains("unusually long").contains("Health Dashboard");
+        assertThat(kit.preflight(ctx)).noneMatch(finding -> finding.why().contains("PENDING"));
     }
 
     @Test

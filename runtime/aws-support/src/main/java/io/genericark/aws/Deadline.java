@@ -21,9 +21,6 @@ final class Deadline {
         WRITE
     }
 
-    /** A read that has just passed the {@link TargetCheck} may take a little longer the next time. */
-    private static final Duration PREPARED = TargetCheck.LONGEST.plusSeconds(10);
-
     private final KitContext ctx;
     private final Duration limit;
     private final Proof proof;
@@ -53,7 +50,7 @@ final class Deadline {
         Duration patience = ctx.patience().get();
         return ctx.ownership().cause() == Ownership.Cause.SWITCHOVER
                         || ctx.ownership().cause() == Ownership.Cause.START
-                ? new Deadline(ctx, Collections.max(List.of(patience, PREPARED)), Proof.ANSWER)
+                ? new Deadline(ctx, Collections.max(List.of(patience, TargetCheck.LONGEST)), Proof.ANSWER)
                 : new Deadline(ctx, patience, Proof.WRITE);
     }
 

@@ -13,7 +13,6 @@ import io.genericark.api.Preflight.Severity;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Warmable;
 import io.genericark.aws.Change.Necessity;
-import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.GracePeriod;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
@@ -45,7 +44,7 @@ import java.util.stream.Stream;
  *       service}. In service, a missing change or an unread part means DRIFTED, and an obstacle is a warning. A failed read is UNKNOWN.
  *       A check that contradicts a recent restore is DRIFTED, until a recover fails; see {@link RecentRestores}.
  *   <li>dry run: observe and plan.
- *   <li>{@code prepareMove}: on the target, observe, plan, and make dry runs. What would fail the restore refuses the move.
+ *   <li>{@code prepareMove}: on the target, observe, plan, and make dry runs. {@link MoveJudge} refuses a move that would lose clients.
  *   <li>warm-up: {@code warmUp}.
  * </ul>
  *
@@ -65,6 +64,8 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     private final RecentRestores recent;
     /** By tag, the parameters of the last restore, unless a remove has undone it. */
     private final Map<String, Map<String, String>> inPlace = new ConcurrentHashMap<>();
+    /** By tag, the warning of a restore that got no answer. The service waits for the check after it, which would get none either. */
+    private final Map<String, String> unread = new ConcurrentHashMap<>();
 
     /** A kit that sleeps between attempts. */
     protected ReconcilingKit() {
@@ -110,13 +111,22 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     }
 
     /**
-     * The writes that the target of a planned move tries as dry runs. AWS must allow one of each list.
+     * The writes that the target of a planned move tries, and the clients that depend on them.
      *
      * @throws KitException if the state shows that the restore would fail
      */
-    protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, S seen) throws KitException {
+    protected MoveTrial trialOfMove(KitContext ctx, S seen) throws KitException {
         var _ = neededChanges(ctx, seen);
-        return List.of();
+        return MoveTrial.needing(List.of());
+    }
+
+    /** Whether every node wants the same state in AWS, so that a takeover has nothing to change. Makes no call. */
+    protected boolean isSameEverywhere(KitContext ctx) throws KitException {
+        return false;
+    }
+
+    private boolean needsNoChange(KitContext ctx) throws KitException {
+        return ctx.ownership().lastOwner().isPresent() && isSameEverywhere(ctx);
     }
 
     /** The changes without which the resource would not be in service here. Throws the obstacle if no change can achieve that. */
@@ -188,23 +198,42 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         }
     }
 
-    /** Refuses a move to a node whose restore would fail. Also leaves the target with credentials, clients and connections. */
+    /** Refuses a move that would lose clients. Also leaves the target with credentials, clients and connections. */
     @Override
     public void prepareMove(KitContext ctx) throws KitException {
         if (ctx.move().filter(move -> move.side() == MovePreparation.Side.OWNER).isPresent()) {
             return;
         }
+        if (needsNoChange(ctx) && isInOrderOrSilent(ctx)) {
+            return;
+        }
         TargetCheck check = new TargetCheck(ctx, scheduler, pause);
         String region = check.read("the name of its region", () -> region(ctx));
         S seen = check.read(region, () -> observeForMove(ctx));
-        for (List<DryRuns.Attempt> alternatives : trialOfMove(ctx, seen)) {
-            check.requireAny(region, alternatives);
+        MoveTrial trial = trialOfMove(ctx, seen);
+        WriteTrials writes = new WriteTrials(check, region, trial.writes());
+        MoveJudge.judge(trial, region, writes.denials());
+        writes.awaitQuota();
+    }
+
+    /** Whether one read shows the resource in service, or fails for a reason that may pass. It has the grace period, as in the restore. */
+    private boolean isInOrderOrSilent(KitContext ctx) throws KitException {
+        try {
+            S seen = read(ctx, GracePeriod.of(ctx.longestCall()), this::observeForMove);
+            return plan(ctx.parameters(), seen).service() == ServiceState.IN_SERVICE;
+        } catch (KitException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            return TargetCheck.mayPass(e);
         }
     }
 
     @Override
     public final void restore(KitContext ctx) throws KitException {
-        boolean isInPlace = ctx.parameters().asTexts().equals(inPlace.remove(ctx.tag())) && ctx.isUntouched();
+        unread.remove(ctx.tag());
+        boolean isUntouched = ctx.parameters().asTexts().equals(inPlace.remove(ctx.tag())) && ctx.isUntouched();
+        boolean isInPlace = isUntouched || needsNoChange(ctx);
         Deadline deadline = isInPlace ? Deadline.ofReturn(ctx) : Deadline.ofTakeover(ctx);
         var convergence = new Convergence<>(this, this::observe, this::plan, ctx, pause, deadline);
         try {
@@ -228,8 +257,13 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
                         "",
                         e);
             }
-            ctx.warn(what + ": " + deadline.why(e) + "; no other node has changed " + ctx.tag()
-                    + " since it was in service here. Next: nothing; each check reads it again");
+            String because = isUntouched
+                    ? "no other node has changed " + ctx.tag() + " since it was in service here"
+                    : ctx.tag() + " is the same on all nodes, so it needs no change";
+            String warning =
+                    what + ": " + deadline.why(e) + "; " + because + ". Next: nothing; each check reads it again";
+            ctx.warn(warning);
+            unread.put(ctx.tag(), warning);
         }
         inPlace.put(ctx.tag(), ctx.parameters().asTexts());
     }
@@ -347,6 +381,10 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
 
     @Override
     public final Health quickCheck(KitContext ctx) {
+        String warning = unread.remove(ctx.tag());
+        if (warning != null) {
+            return Health.unknown(warning);
+        }
         try {
             return health(ctx, observeAndPlan(ctx, this::glance).due());
         } catch (KitException e) {

@@ -3,7 +3,6 @@ package io.genericark.aws;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.calls.Scheduler;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TargetCheck(KitContext ctx, Scheduler scheduler, Pause pause) {
 
-    /** The time for all attempts of one call. A restore that needed longer would keep the service down for that long. */
+    /** How long everything that is planned waits for an answer: all attempts of a call here, and the first read of the restore. */
     static final Duration LONGEST = Duration.ofSeconds(30);
 
     private static final int ATTEMPTS = 6;
@@ -29,42 +28,34 @@ record TargetCheck(KitContext ctx, Scheduler scheduler, Pause pause) {
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
 
-    /** Dry runs count towards the quota that the restore needs next. */
-    private static final int MOST_ALTERNATIVES = 3;
-
     /** The result of a read of this region. */
     <R> R read(String region, Callable<R> read) throws KitException {
-        return retrying("this node cannot read " + region, read);
+        return retrying("this node cannot read " + region, 1, read);
     }
 
-    /** Requires that AWS would make one of these writes, if there are any. */
-    void requireAny(String region, List<DryRuns.Attempt> writes) throws KitException {
-        if (!writes.isEmpty()) {
-            var _ = retrying(
-                    "this node cannot write to " + region,
-                    () -> firstAllowed(writes.stream().limit(MOST_ALTERNATIVES).toList()));
-        }
+    /** The result of a call that has just failed for a reason that may pass. */
+    <R> R again(String refusal, Callable<R> call) throws KitException {
+        sleep(FIRST_PAUSE);
+        return retrying(refusal, 2, call);
     }
 
-    private static DryRuns.Attempt firstAllowed(List<DryRuns.Attempt> writes) throws KitException {
-        try {
-            DryRuns.require(writes.getFirst());
-            return writes.getFirst();
-        } catch (KitException e) {
-            if (mayPass(e) || writes.size() == 1) {
-                throw e;
-            }
-            return firstAllowed(writes.subList(1, writes.size()));
-        }
+    /** The time for the next step of the check. It leaves the action the time to say what has failed. */
+    Duration timeAllowed() {
+        return ctx.timeLeft().multipliedBy(9).dividedBy(10);
     }
 
-    private <R> R retrying(String refusal, Callable<R> call) throws KitException {
+    /** The refusal if the action's time has run out before AWS answered. */
+    KitException unanswered(String refusal) {
+        return new KitException(Kind.TRANSIENT, refusal, "there was no answer in time", "");
+    }
+
+    private <R> R retrying(String refusal, int firstAttempt, Callable<R> call) throws KitException {
         Duration limit =
                 Collections.min(List.of(LONGEST, ctx.timeLeft().multipliedBy(2).dividedBy(3)));
         long begun = scheduler.nanos();
-        Duration nextPause = FIRST_PAUSE;
+        Duration nextPause = FIRST_PAUSE.multipliedBy(1L << (firstAttempt - 1));
         @Nullable String why = null;
-        for (int attempt = 1; ; attempt++) {
+        for (int attempt = firstAttempt; ; attempt++) {
             try {
                 for (int needed = Math.min(attempt, MOST_SUCCESSES); ; needed--) {
                     R result = Parallel.result(
@@ -100,7 +91,7 @@ record TargetCheck(KitContext ctx, Scheduler scheduler, Pause pause) {
         return failure.kind() == Kind.TRANSIENT || failure.kind() == Kind.INDETERMINATE;
     }
 
-    private void sleep(Duration time) throws KitException {
+    void sleep(Duration time) throws KitException {
         try {
             pause.sleep(time);
         } catch (InterruptedException e) {

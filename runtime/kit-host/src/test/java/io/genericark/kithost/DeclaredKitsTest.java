@@ -16,6 +16,7 @@ import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Observation.Detail;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kitclient.protocol.ServiceFacts;
 import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import io.genericark.testing.Prerequisites;
@@ -72,7 +73,8 @@ class DeclaredKitsTest {
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                false);
+                false,
+                ServiceFacts.NONE);
     }
 
     @BeforeAll

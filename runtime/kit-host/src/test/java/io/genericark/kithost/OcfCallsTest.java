@@ -9,6 +9,7 @@ import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kitclient.protocol.ServiceFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -260,7 +261,8 @@ class OcfCallsTest {
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                false);
+                false,
+                ServiceFacts.NONE);
     }
 
     private static Duration seconds(long seconds) {

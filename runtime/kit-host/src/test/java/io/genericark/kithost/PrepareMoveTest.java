@@ -9,6 +9,7 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.Python;
+import io.genericark.kitclient.protocol.ServiceFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,7 +117,8 @@ class PrepareMoveTest {
                 Optional.empty(),
                 id.equals("restart"),
                 Optional.empty(),
-                false);
+                false,
+                ServiceFacts.NONE);
         return host.run(kit, KitAction.PREPARE_MOVE, kit, id, facts);
     }
 }

@@ -12,6 +12,7 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.Python;
+import io.genericark.kitclient.protocol.ServiceFacts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -200,7 +201,8 @@ class ReplicatedScriptsTest {
                 Optional.of(Instant.ofEpochMilli(1_798_000_000_456L)),
                 false,
                 Optional.empty(),
-                false);
+                false,
+                ServiceFacts.NONE);
         assertThat(run(kit, KitAction.RESTORE, stopped).reason()).contains("<||1798000000456|start>");
         assertThat(run(kit, KitAction.RESTORE, new ClusterFacts(failedOver, Optional.of(known), Optional.empty()))
                         .reason())

@@ -127,6 +127,11 @@ public final class AwsPlace implements AutoCloseable {
         sim.faults().add(Fault.on(Fault.ANY, action).denied());
     }
 
+    /** Every call of this action that names this resource is refused for want of permission. */
+    public void deny(String action, String resource) {
+        sim.faults().add(Fault.on(Fault.ANY, action).denied().about(resource));
+    }
+
     /** Each call is throttled with this probability. */
     public void throttle(double probability) {
         sim.faults().add(Fault.on(Fault.ANY, Fault.ANY).throttle().withProbability(probability));

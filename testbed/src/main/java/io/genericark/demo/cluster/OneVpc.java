@@ -98,6 +98,11 @@ public final class OneVpc {
         return instances.of(node);
     }
 
+    /** The id of the client subnet's route table. */
+    public String tableOfClients() {
+        return tables.getLast().id().value();
+    }
+
     /** Whose instance gets a packet from the client subnet to this address now; empty when nobody's. */
     Optional<NodeId> packetGoesTo(String address) {
         return instances.nodeAt(clients.packet(address));

@@ -182,6 +182,7 @@ public final class AwsClients implements AutoCloseable {
             overrides.addExecutionInterceptor(new DryRuns.Only());
         }
         place.endpoint().ifPresent(builder::endpointOverride);
+        overrides.addExecutionInterceptor(new KeySource.Marker(credentialsOf(place)));
         return prepared(builder, place.region(), overrides)
                 .credentialsProvider(credentialsOf(place))
                 .build();

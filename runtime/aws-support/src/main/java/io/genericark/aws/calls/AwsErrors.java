@@ -12,6 +12,7 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
@@ -80,6 +81,20 @@ public final class AwsErrors {
             "RequestThrottled",
             "RequestThrottledException",
             "PriorRequestNotComplete");
+    private static final Set<String> UNAUTHORIZED =
+            Set.of("UnauthorizedOperation", "AccessDenied", "AccessDeniedException", "Client.UnauthorizedOperation");
+
+    private static final Set<String> BAD_CREDENTIALS = Set.of(
+            AUTH_FAILURE,
+            BODILESS_AUTH_FAILURE,
+            "ExpiredToken",
+            "ExpiredTokenException",
+            "InvalidClientTokenId",
+            "UnrecognizedClientException",
+            "SignatureDoesNotMatch",
+            "RequestExpired",
+            "RequestTimeTooSkewed");
+
     private static final Map<String, Entry> TABLE = table();
 
     private AwsErrors() {}
@@ -150,6 +165,28 @@ public final class AwsErrors {
         return failure.getCause() instanceof AwsServiceException error && codes.contains(codeOf(error));
     }
 
+    /** Whether AWS has denied a call, and blames no other policy than that of the caller's role. */
+    public static boolean isMissingFromRole(KitException failure) {
+        return failure.getCause() instanceof AwsServiceException error
+                && UNAUTHORIZED.contains(codeOf(error))
+                && !OTHER_POLICY.matcher(messageOf(error)).find();
+    }
+
+    /** Whether AWS has objected to what a request says, and neither to its caller nor to the moment. */
+    static boolean objectsToContent(KitException failure) {
+        return failure.getCause() instanceof AwsServiceException error
+                && error.statusCode() == 400
+                && (failure.kind() == BROKEN || codeOf(error).matches("Invalid(Input|Parameter.*)"));
+    }
+
+    static boolean rejectsCredentials(AwsServiceException error) {
+        return BAD_CREDENTIALS.contains(codeOf(error)) && !isAboutResource(error);
+    }
+
+    private static boolean isAboutResource(AwsServiceException error) {
+        return codeOf(error).equals(AUTH_FAILURE) && error.statusCode() == 400;
+    }
+
     /** Whether a call was abandoned at its time limit. */
     public static boolean isTimeout(KitException failure) {
         return isAnyOf(
@@ -202,10 +239,18 @@ public final class AwsErrors {
 
     private static KitException answered(AwsCall call, AwsServiceException error) {
         String code = codeOf(error);
-        Entry entry = code.equals(AUTH_FAILURE) && error.statusCode() == 400 ? NOT_YOURS : TABLE.get(code);
+        Entry entry = isAboutResource(error) ? NOT_YOURS : TABLE.get(code);
         Matcher policy = OTHER_POLICY.matcher(messageOf(error));
         if (entry != null && policy.find()) {
             entry = new Entry(entry.kind(), "a " + policy.group() + " denies %s", "allow %s in that " + policy.group());
+        }
+        Optional<String> keys = KeySource.of(error);
+        if (entry != null && keys.isPresent()) {
+            entry = new Entry(
+                    entry.kind(),
+                    entry.why(),
+                    "renew the keys in " + keys.get() + ", or remove them so that the instance profile applies;"
+                            + " if they are valid, check the clock of this node and the parameter region");
         }
         if (entry != null) {
             String why = entry.why().formatted(call.action()) + " (" + code + " in " + call.region() + ": "
@@ -292,24 +337,11 @@ public final class AwsErrors {
         return Stream.of(
                         retried("%s is throttled").of(THROTTLED.toArray(String[]::new)),
                         denied("this node's role lacks %s", "allow %s in the role's policy")
-                                .of(
-                                        "UnauthorizedOperation",
-                                        "AccessDenied",
-                                        "AccessDeniedException",
-                                        "Client.UnauthorizedOperation"),
+                                .of(UNAUTHORIZED.toArray(String[]::new)),
                         denied(
                                         "AWS rejected this node's credentials for %s",
                                         "check the instance profile, the clock of this node, and the parameter region")
-                                .of(
-                                        AUTH_FAILURE,
-                                        BODILESS_AUTH_FAILURE,
-                                        "ExpiredToken",
-                                        "ExpiredTokenException",
-                                        "InvalidClientTokenId",
-                                        "UnrecognizedClientException",
-                                        "SignatureDoesNotMatch",
-                                        "RequestExpired",
-                                        "RequestTimeTooSkewed"),
+                                .of(BAD_CREDENTIALS.toArray(String[]::new)),
                         denied("this account cannot use %s in this region", "enable the region for this account")
                                 .of("OptInRequired", "Blocked", "PendingVerification"),
                         retried("the route changed just before %s").of("RouteAlreadyExists", "InvalidRoute.NotFound"),

@@ -1,11 +1,13 @@
 package io.genericark.aws.calls;
 
 import io.genericark.api.KitException;
+import io.genericark.api.KitException.Kind;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -40,17 +42,34 @@ public final class DryRuns {
      *     permission first
      * @param call makes it on a trier
      */
-    public record Attempt(String what, Severity whenRefused, Set<String> expected, Call call) {
+    public record Attempt(String what, Severity whenRefused, Set<String> expected, Method method, Call call) {
+
+        /** A dry run that may get one of these codes. */
+        public Attempt(String what, Severity whenRefused, Set<String> expected, Call call) {
+            this(what, whenRefused, expected, Method.DRY_RUN, call);
+        }
+
+        /** Stands in for the dry run that an action lacks: a request that AWS rejects with this code if the caller is allowed. */
+        public static Attempt invalid(String what, String code, Call call) {
+            return new Attempt(what, Severity.ERROR, Set.of(code), Method.INVALID_REQUEST, call);
+        }
+
         /** A write that would succeed now. */
         public Attempt(String what, Severity whenRefused, Call call) {
             this(what, whenRefused, Set.of(), call);
         }
     }
 
+    /** How a permission is tested. */
+    public enum Method {
+        DRY_RUN,
+        INVALID_REQUEST
+    }
+
     /** A call of the kit's own code. */
     @FunctionalInterface
     public interface Call {
-        /** Makes the call, which always throws, with EC2's reply to the dry run. */
+        /** Makes the call, which throws AWS's reply unless the server has carried it out. */
         void make() throws KitException;
     }
 
@@ -81,14 +100,28 @@ public final class DryRuns {
     /**
      * Makes one attempt on this thread.
      *
-     * @throws KitException unless EC2 answers that it would allow the write
+     * @return the answer if AWS would refuse the write
+     * @throws KitException if the attempt has failed for a reason that may pass
      */
-    public static void require(Attempt attempt) throws KitException {
-        KitException answer = answer(attempt);
-        if (!isAllowed(attempt, answer)) {
-            throw new KitException(
-                    answer.kind(), "the dry run of " + attempt.what() + " failed", answer.why(), answer.next(), answer);
+    public static Optional<KitException> denial(Attempt attempt) throws KitException {
+        Optional<KitException> failure = answer(attempt)
+                .filter(answer -> !isAllowed(attempt, answer) && !isInconclusive(attempt, answer))
+                .map(answer -> new KitException(
+                        answer.kind(),
+                        "the dry run of " + attempt.what() + " failed",
+                        answer.why(),
+                        answer.next(),
+                        answer.getCause()));
+        if (failure.filter(it -> it.kind() == Kind.TRANSIENT || it.kind() == Kind.INDETERMINATE)
+                .isPresent()) {
+            throw failure.get();
         }
+        return failure;
+    }
+
+    /** AWS may have rejected an invalid request for its form, before it looked at the caller. */
+    private static boolean isInconclusive(Attempt attempt, KitException answer) {
+        return attempt.method() == Method.INVALID_REQUEST && AwsErrors.objectsToContent(answer);
     }
 
     private static boolean isAllowed(Attempt attempt, KitException answer) {
@@ -96,22 +129,40 @@ public final class DryRuns {
     }
 
     private static Finding finding(Attempt attempt) {
-        KitException answer = answer(attempt);
-        if (answer.getCause() != null && WrongTime.isReasonFor(answer.getCause())) {
-            answer = answer(attempt);
+        Optional<KitException> reply = answer(attempt);
+        if (reply.map(KitException::getCause).filter(WrongTime::isReasonFor).isPresent()) {
+            reply = answer(attempt);
         }
-        return isAllowed(attempt, answer)
-                ? new Finding(Severity.OK, attempt.what(), "this node may do it (dry run)", "")
+        if (reply.isEmpty()) {
+            return new Finding(
+                    Severity.ERROR,
+                    attempt.what(),
+                    "it was executed instead of only tried",
+                    "check the parameter endpoint: this server does not answer as AWS does");
+        }
+        KitException answer = reply.get();
+        if (isAllowed(attempt, answer)) {
+            String how =
+                    attempt.method() == Method.DRY_RUN ? "dry run" : "AWS rejected an invalid request for its content";
+            return new Finding(Severity.OK, attempt.what(), "this node may do it (" + how + ")", "");
+        }
+        return isInconclusive(attempt, answer)
+                ? new Finding(
+                        Severity.UNKNOWN,
+                        attempt.what(),
+                        "it has no dry run, and an invalid request got an unexpected answer: " + answer.why(),
+                        "compare the role's policy with `ark kit iam`")
                 : PreflightFindings.refused(attempt.what(), attempt.whenRefused(), answer);
     }
 
-    private static KitException answer(Attempt attempt) {
+    /** Empty if the server has carried the request out. */
+    private static Optional<KitException> answer(Attempt attempt) {
         try {
             attempt.call().make();
+            return Optional.empty();
         } catch (KitException e) {
-            return e;
+            return Optional.of(e);
         }
-        throw new IllegalStateException(attempt.what() + " was executed instead of only tried");
     }
 
     /** Turns every request into a dry run. A request that has none is not sent. */

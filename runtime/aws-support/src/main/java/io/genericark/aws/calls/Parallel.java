@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -72,6 +73,54 @@ public final class Parallel {
             return new ArrayList<>(threads.invokeAll(pieces, timeLeft.toNanos(), TimeUnit.NANOSECONDS));
         } catch (InterruptedException e) {
             throw cancelled("the action did not finish", e);
+        }
+    }
+
+    /** Runs all parts at once on this scheduler; otherwise like {@link #all}. */
+    public static <R extends @Nullable Object> List<Future<R>> each(
+            Scheduler scheduler, Duration timeLeft, List<? extends Callable<R>> pieces) throws KitException {
+        long deadline = scheduler.after(timeLeft);
+        List<Future<R>> ends = new ArrayList<>();
+        try (ExecutorService threads = Executors.newThreadPerTaskExecutor(scheduler)) {
+            try {
+                pieces.forEach(piece -> ends.add(threads.submit(piece)));
+                for (Future<R> end : ends) {
+                    scheduler.await(end, deadline);
+                }
+            } catch (InterruptedException e) {
+                throw cancelled("the action did not finish", e);
+            } finally {
+                ends.forEach(end -> end.cancel(true));
+            }
+        }
+        return ends;
+    }
+
+    /** The results of two reads. */
+    public record Both<A, B>(A first, B second) {}
+
+    /** Makes two reads at once, each of which has its own time limit. The failure of the first one is thrown first. */
+    public static <A, B> Both<A, B> both(Scheduler scheduler, Callable<A> first, Callable<B> second)
+            throws KitException {
+        try (ExecutorService threads = Executors.newThreadPerTaskExecutor(scheduler)) {
+            Future<A> one = threads.submit(first);
+            Future<B> other = threads.submit(second);
+            try {
+                return new Both<>(awaited(one), awaited(other));
+            } finally {
+                one.cancel(true);
+                other.cancel(true);
+            }
+        }
+    }
+
+    private static <R> R awaited(Future<R> read) throws KitException {
+        try {
+            return read.get();
+        } catch (InterruptedException e) {
+            throw cancelled("reading from AWS did not finish", e);
+        } catch (ExecutionException e) {
+            throw failure(read, "reading from AWS");
         }
     }
 

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
 class AwsClientsTest {
@@ -140,6 +142,34 @@ class AwsClientsTest {
             ended.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    @Test
+    void rejectedKeysAreNamedByTheirSource() {
+        server.removeContext("/");
+        server.createContext("/", exchange -> {
+            byte[] body =
+                    UNAVAILABLE.replace("Unavailable", "InvalidClientTokenId").getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(403, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        ProfileFile file = ProfileFile.builder()
+                .content("[default]\naws_access_key_id = old\naws_secret_access_key = secret\n")
+                .type(ProfileFile.Type.CREDENTIALS)
+                .build();
+
+        try (var ofProfile = new AwsClients(ProfileCredentialsProvider.builder()
+                .profileFile(file)
+                .profileName("default")
+                .build())) {
+            KitException failure = catchThrowableOfType(
+                    KitException.class,
+                    () -> AwsCall.read("ec2:DescribeVpcs", "here", "nothing was read")
+                            .run(ofProfile.writer(Ec2Client.class, Ec2Client::builder, place)::describeVpcs));
+
+            assertThat(failure.next()).contains("~/.aws/credentials").doesNotContain("check the instance profile");
         }
     }
 }

@@ -341,6 +341,18 @@ public abstract class FaultsContract {
     }
 
     @Test
+    final void aTargetWhoseCallsAllSucceedWithinTheirLimitDoesNotGiveWay() throws Exception {
+        simulate(1, node -> {
+            assertThat(node.survey().failure()).isEmpty();
+            node.calls.add(Fault.on(Fault.ANY, Fault.ANY).latency(Duration.ofMillis(3500)));
+
+            SimulatedNode.Ending restore = node.restore(Ownership.Cause.FAILOVER, ctx -> ctx.patientFor(PATIENCE));
+
+            assertThat(restore.failure()).isEmpty();
+        });
+    }
+
+    @Test
     final void illNodeOfARequestedStartGetsLongerThanInAFailover() throws Exception {
         simulate(0, node -> {
             node.calls.add(Fault.on(Fault.ANY, Fault.ANY).hang());

@@ -5,6 +5,7 @@ import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.MovePreparation;
 import io.genericark.api.Ownership;
+import io.genericark.api.Plannable;
 import io.genericark.api.RecoveryKit;
 import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.calls.Pause;
@@ -77,6 +78,11 @@ final class SimulatedNode implements AutoCloseable {
         calls.add(Fault.on(Fault.ANY, Fault.ANY).latency(Duration.ofMillis(50)));
         ill.faults().forEach(calls::add);
         return ill;
+    }
+
+    /** Reads as a preflight does, which every standby has run before a failover. */
+    Ending survey() throws KitException {
+        return perform(context(), ((Plannable) kit)::plan);
     }
 
     Ending prepareMove() throws KitException {

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param restartsCopies whether the move that is being prepared belongs to {@code ark data restart}
  * @param patience how long a restore waits before it gives way; empty if it must not
  * @param isUntouched whether the owner gets the resource back as it has left it
+ * @param service what the definition of its service says about the resource
  */
 public record ClusterFacts(
         Ownership ownership,
@@ -34,7 +35,8 @@ public record ClusterFacts(
         Optional<Instant> lastOwnerStopped,
         boolean restartsCopies,
         Optional<Duration> patience,
-        boolean isUntouched) {
+        boolean isUntouched,
+        ServiceFacts service) {
     public static final ClusterFacts NONE = new ClusterFacts(Ownership.UNKNOWN, Optional.empty(), Optional.empty());
 
     /** Creates the facts of a cluster in which no move is prepared and no node is lost, with the default policy. */
@@ -51,6 +53,7 @@ public record ClusterFacts(
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                false);
+                false,
+                ServiceFacts.NONE);
     }
 }

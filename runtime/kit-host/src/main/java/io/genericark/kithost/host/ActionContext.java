@@ -18,6 +18,7 @@ import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.PeerNode;
+import io.genericark.kitclient.protocol.ServiceFacts;
 import io.genericark.kitclient.secrets.Masking;
 import io.genericark.kitclient.secrets.SecretParameters;
 import io.genericark.kithost.adapter.AdapterKit;
@@ -252,6 +253,22 @@ final class ActionContext implements HostContext {
     @Override
     public boolean isUntouched() {
         return request.action() == KitAction.RESTORE && request.facts().isUntouched();
+    }
+
+    @Override
+    public boolean isSameOnAllNodes(String parameter) {
+        return service().sharedParameters().contains(parameter);
+    }
+
+    @Override
+    public boolean isNamedByService(String address) {
+        return service().addresses().contains(address);
+    }
+
+    private ServiceFacts service() {
+        return request.action() == KitAction.RESTORE || request.action() == KitAction.PREPARE_MOVE
+                ? request.facts().service()
+                : ServiceFacts.NONE;
     }
 
     @Override

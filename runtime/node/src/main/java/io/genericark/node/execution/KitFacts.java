@@ -27,6 +27,7 @@ import io.genericark.core.stop.StopContracts;
 import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.Observation;
+import io.genericark.kitclient.protocol.ServiceFacts;
 import io.genericark.node.common.MemberAddresses;
 import io.genericark.node.common.NodeSettings;
 import java.time.Duration;
@@ -37,10 +38,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads from a state what kits are told about their resource. Pure. */
 final class KitFacts {
+    private static final Pattern IPV4 = Pattern.compile("\\b\\d{1,3}(\\.\\d{1,3}){3}\\b");
+
     private KitFacts() {}
 
     static ClusterFacts of(NodeSettings settings, ClusterState state, Tag tag) {
@@ -64,7 +70,26 @@ final class KitFacts {
                         .filter(move -> move.kind() == PlannedMove.Kind.RESTART)
                         .isPresent(),
                 patience(settings, state, tag),
-                Patience.isUntouched(state, tag));
+                Patience.isUntouched(state, tag),
+                service(settings.self(), state, resource));
+    }
+
+    static ServiceFacts service(NodeId self, ClusterState state, Resource resource) {
+        if (state.statusOf(resource.tag(), self).state().inService()) { // no check needs them
+            return ServiceFacts.NONE;
+        }
+        var shared = new TreeMap<>(resource.parametersOn(self));
+        resource.priorities()
+                .keySet()
+                .forEach(node ->
+                        shared.entrySet().retainAll(resource.parametersOn(node).entrySet()));
+        var addresses = Hierarchies.of(state, resource.tag()).members().stream()
+                .filter(tag -> !tag.equals(resource.tag()))
+                .flatMap(tag -> Stream.ofNullable(state.resources().get(tag)))
+                .flatMap(other -> Stream.concat(Stream.of(other.id()), other.parametersOn(self).values().stream()))
+                .flatMap(text -> IPV4.matcher(text).results().map(MatchResult::group))
+                .collect(Collectors.toSet());
+        return new ServiceFacts(shared.keySet(), addresses);
     }
 
     private static Optional<Duration> patience(NodeSettings settings, ClusterState state, Tag tag) {

@@ -9,7 +9,6 @@ import io.genericark.aws.vip.topology.PortRange;
 import io.genericark.aws.vip.topology.Topology;
 import io.genericark.aws.vip.topology.TopologyIndex;
 import io.genericark.aws.vip.walk.Verdict.Kind;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -76,15 +75,25 @@ public record ReachabilityCheck(CidrBlock vip, String owner, List<PortRange> por
 
     /** The first failing path of each source that works in this walk, or may, and does not in a later one. */
     public List<PacketPath> lostIn(ReachabilityCheck later) {
-        Set<Source> working = ways.stream().map(PacketPath::source).collect(Collectors.toCollection(HashSet::new));
-        ways.stream().filter(path -> path.verdict().isFailure()).forEach(path -> working.remove(path.source()));
-        List<PacketPath> lost = new ArrayList<>();
-        for (PacketPath path : later.ways) {
-            if (path.verdict().isFailure() && working.remove(path.source())) {
-                lost.add(path);
-            }
-        }
-        return lost;
+        Set<Source> served = served();
+        return later.failures().stream()
+                .filter(path -> served.contains(path.source()))
+                .toList();
+    }
+
+    /** The sources whose packets arrive and return, or may. */
+    public Set<Source> served() {
+        Set<Source> served = ways.stream().map(PacketPath::source).collect(Collectors.toCollection(HashSet::new));
+        failures().forEach(path -> served.remove(path.source()));
+        return served;
+    }
+
+    /** The first failing path of each source. */
+    public List<PacketPath> failures() {
+        Set<Source> met = new HashSet<>();
+        return ways.stream()
+                .filter(path -> path.verdict().isFailure() && met.add(path.source()))
+                .toList();
     }
 
     /** Whether every packet arrives, there and back, and none comes from an isolated network. */

@@ -1,0 +1,69 @@
+package io.genericark.aws;
+
+import io.genericark.api.KitException;
+import io.genericark.aws.calls.DryRuns;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a kit tells {@link MoveJudge} about a planned move to this node: the writes to try, and which clients depend on them.
+ *
+ * @param writes those of the restore, without the ones that no client can depend on
+ */
+public record MoveTrial(List<Write> writes, Clients clients) {
+
+    public MoveTrial {
+        writes = List.copyOf(writes);
+    }
+
+    /** The trial of a resource that needs each of these writes in this node's own region. */
+    public static MoveTrial needing(List<DryRuns.Attempt> attempts) {
+        return new MoveTrial(
+                attempts.stream()
+                        .map(attempt -> new Write(attempt.what(), Optional.empty(), attempt))
+                        .toList(),
+                denied -> denied.isEmpty() ? Optional.empty() : Optional.of(new Loss(List.of(), denied, "")));
+    }
+
+    /**
+     * One write of the restore.
+     *
+     * @param target by which {@link Clients} knows it
+     * @param permission what IAM must allow; empty for a write in this node's own region whose resources the kit cannot name
+     */
+    public record Write(String target, Optional<Permission> permission, DryRuns.Attempt attempt) {}
+
+    /**
+     * An action of EC2 on one resource.
+     *
+     * @param operation such as {@code ReplaceRoute}
+     * @param resource the end of its ARN, such as {@code route-table/rtb-1}
+     */
+    public record Permission(String region, String account, String operation, String resource) {
+
+        /** The statement of a policy that allows it. */
+        String statement() {
+            String partition =
+                    region.startsWith("cn-") ? "aws-cn" : region.startsWith("us-gov-") ? "aws-us-gov" : "aws";
+            return "{\"Effect\": \"Allow\", \"Action\": \"ec2:%s\", \"Resource\": \"arn:%s:ec2:%s:%s:%s\"}"
+                    .formatted(operation, partition, region, account, resource);
+        }
+    }
+
+    /** Knows how clients reach the owner now. */
+    @FunctionalInterface
+    public interface Clients {
+        /** What a restore would lose if AWS refused the writes of these targets, and made all others. May read from AWS. */
+        Optional<Loss> lossWithout(Set<String> denied) throws KitException;
+    }
+
+    /**
+     * The clients that are served now, and would not be after the move.
+     *
+     * @param clients where they are; empty if the resource would not be in service at all
+     * @param denied the targets that are to blame; empty if no permission would help
+     * @param next what to do if no permission would help
+     */
+    public record Loss(List<String> clients, Set<String> denied, String next) {}
+}
