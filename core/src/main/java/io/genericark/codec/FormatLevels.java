@@ -8,6 +8,7 @@ import io.genericark.core.drill.Drills;
 import io.genericark.core.history.Operation;
 import io.genericark.core.kit.ClusterKits;
 import io.genericark.core.kit.KitReport;
+import io.genericark.core.kit.KitVersion;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.FailoverPolicy;
@@ -122,6 +123,7 @@ public final class FormatLevels {
             new NewProperty(9, Command.GiveUp.class, "unchanged", null),
             new NewProperty(9, Placement.class, "givingWay", GivingWay.NONE),
             new NewProperty(6, ClusterKits.class, "plugins", new TreeMap<>()),
+            new NewProperty(10, KitVersion.class, "ownHash", ""),
             new NewProperty(6, KitReport.class, "system", OperatingSystem.LINUX),
             new NewProperty(9, KitReport.class, "liveParameters", new TreeMap<>()),
             new NewProperty(10, KitReport.class, "traits", new TreeMap<>()),

@@ -289,7 +289,7 @@ final class CommandText {
         return w.takes("--force") ? KitOverride.KITS : KitOverride.NOTHING;
     }
 
-    /** {@code [--windows] KIT=VERSION/HASH[/LIVE-PARAMETER...][+TRAIT...] ...}, or nothing for a node without kits. */
+    /** {@code [--windows] KIT=VERSION/HASH[:OWN-HASH][/LIVE-PARAMETER...][+TRAIT...] ...}, or nothing for a node without kits. */
     static KitReport kits(Words w) {
         var system = w.takes("--windows") ? OperatingSystem.WINDOWS : OperatingSystem.LINUX;
         var kits = new TreeMap<String, KitVersion>();
@@ -302,7 +302,8 @@ final class CommandText {
                 traits.computeIfAbsent(pair[0], _ -> new TreeSet<>()).add(KitTrait.valueOf(trait));
             }
             var at = parts.getFirst().split("/", -1);
-            kits.put(pair[0], new KitVersion(at[0], at[1]));
+            var hashes = at[1].split(":", -1);
+            kits.put(pair[0], new KitVersion(at[0], hashes[0], hashes.length > 1 ? hashes[1] : ""));
             if (at.length > 2) {
                 live.put(pair[0], new TreeSet<>(List.of(at).subList(2, at.length)));
             }

@@ -1,12 +1,21 @@
 package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.genericark.shell.command.ArkCommandLine;
+import io.genericark.shell.render.Page;
+import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +65,47 @@ class KitRunTest {
         assertThat(ark("resource", "create", "web", "--kit", "web.sh", "--param", "port=80")
                         .code())
                 .isZero();
+    }
+
+    @Test
+    void aWatchRepeatsTheActionAfterEachSaveAndOutlastsABrokenOne() throws Exception {
+        var helper = Files.writeString(dir.resolve("scripts/words.js"), "export const word = 'first';");
+        Files.writeString(dir.resolve("scripts/api.js"), """
+                import { word } from './words.js';
+                export const restore = () => {}, remove = () => {};
+                export const quickCheck = (ctx) => { ctx.log.info('the word is', word); return true; };
+                """);
+        var said = new StringWriter();
+        var writer = new PrintWriter(said, true);
+        var console = new Console(writer, writer, () -> Page.PLAIN, Console.Person.NOBODY, new SteppedTime());
+        var watching = Thread.ofPlatform()
+                .start(() -> ArkCommandLine.execute(
+                        console,
+                        Map.of("ARK_SOCKET", dir + "/admin.sock"),
+                        List.of(
+                                "kit",
+                                "run",
+                                dir + "/scripts/api.js",
+                                "quickCheck",
+                                "--watch",
+                                "--state",
+                                dir + "/state")));
+        try {
+            awaitText(said, "the word is first");
+            Files.writeString(helper, "export const word = (;");
+            awaitText(said, "SyntaxError");
+            Files.writeString(helper, "export const word = 'second';");
+            awaitText(said, "the word is second");
+        } finally {
+            watching.interrupt();
+            watching.join();
+        }
+        assertThat(said.toString()).containsOnlyOnce("the word is first");
+    }
+
+    private static void awaitText(StringWriter said, String text) {
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(said.toString()).contains(text));
     }
 
     @Test

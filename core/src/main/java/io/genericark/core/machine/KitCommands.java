@@ -14,7 +14,6 @@ import io.genericark.core.rules.Preconditions;
 import io.genericark.core.rules.candidates.KitCompatibility;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +48,10 @@ final class KitCommands {
         var changes = new ArrayList<Message>();
         var missed = false;
         for (var name : names.keySet()) {
-            if (!Objects.equals(before.get(name), after.get(name))) {
-                changes.add(change(name, before.get(name), after.get(name)));
+            var was = before.get(name);
+            var is = after.get(name);
+            if (was == null || is == null || !is.isSameAs(was)) {
+                changes.add(change(name, was, is));
                 missed |= !after.containsKey(name) && isUsed(tx, name, node);
             }
         }

@@ -168,6 +168,9 @@ public enum Feature {
 
     /** Nodes report the type that a kit declares. */
     KIT_TYPES(10),
+
+    /** Nodes compare and push only the files that a kit in JavaScript or Python consists of, and no longer all helpers of its language. */
+    OWN_KIT_FILES(10),
     ;
 
     private final int level;

@@ -160,7 +160,7 @@ public sealed interface AdminRequest {
      * Push a kit from this node's scripts directory to other nodes, as it is on the disk now; answered like
      * {@link Submit}.
      *
-     * @param helpers files or directories to push in addition to what it may import, relative to the scripts directory
+     * @param helpers files or directories to push in addition to what it imports, relative to the scripts directory
      * @param to empty for all nodes, also those that join later
      */
     record PushKit(String name, List<String> helpers, SortedSet<NodeId> to, long timeoutMillis)

@@ -186,10 +186,17 @@ public final class TrialHost implements AutoCloseable {
         return await(inbox.ready, START);
     }
 
-    /** Describes one kit, also one that is made on demand. At most once. */
+    /** Reads the directories again, and describes one kit, also one that is made on demand. */
     public FromHost.Described describe(String kit) throws Lost, InterruptedException {
+        CompletableFuture<FromHost.Described> answer = new CompletableFuture<>();
+        inbox.described = answer;
         client.describeKit(1, kit);
-        return await(inbox.described, START);
+        return await(answer, START);
+    }
+
+    /** What the kit-host last said about its kits. After {@link #describe}, that is as new as its answer. */
+    public FromHost.Ready latest() {
+        return inbox.latest;
     }
 
     /** Sets the listener for what kits log. It is called on another thread. */
@@ -273,7 +280,8 @@ public final class TrialHost implements AutoCloseable {
         private final Map<Long, CompletableFuture<FromHost.Finished>> answers = new ConcurrentHashMap<>();
         private final List<FromHost.LogLine> log = new CopyOnWriteArrayList<>();
 
-        private final CompletableFuture<FromHost.Described> described = new CompletableFuture<>();
+        private volatile CompletableFuture<FromHost.Described> described = new CompletableFuture<>();
+        private volatile FromHost.Ready latest = FromHost.Ready.NOTHING;
         private volatile Consumer<FromHost.LogLine> listener = _ -> {};
         private int timeouts;
 
@@ -283,6 +291,7 @@ public final class TrialHost implements AutoCloseable {
          */
         @Override
         public void onReady(FromHost.Ready said) {
+            latest = said;
             if (said.refused().stream().anyMatch(file -> file.cause() == RefusedFile.Cause.PYTHON_STARTING)) {
                 return;
             }

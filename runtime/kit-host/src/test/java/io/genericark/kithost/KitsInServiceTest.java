@@ -132,6 +132,62 @@ class KitsInServiceTest {
         assertHeldBack("quickCheck is not executable");
     }
 
+    @Test
+    void whenAnUntriedRestoreThrowsItsErrorLeadsBackToTheVersionThatStartedTheService() throws Exception {
+        String source = """
+                import { start } from './lib/start.js';
+                export const restore = start, recover = start, remove = () => {}, quickCheck = () => true;
+                """;
+        scripts.file("api.js", source);
+        Path helper = scripts.file("lib/start.js", "export const start = (ctx) => { ctx.exec(['true']); };");
+        assertThat(host.run("api", RESTORE, "a").outcome()).isEqualTo(Outcome.OK);
+        assertThat(host.run("api", QUICK_CHECK, "a").outcome()).isEqualTo(Outcome.HEALTHY);
+
+        scripts.file("lib/start.js", "export const start = (ctx) => { ctx.spwan(['true']); };");
+        host.describe("api");
+        assertThat(host.run("api", QUICK_CHECK, "a").warning())
+                .as("the edit is adopted")
+                .isEmpty();
+        assertThat(host.run("api", KitAction.RECOVER, "a").reason()).contains("To go back");
+        assertThat(host.run("api", REMOVE, "a").outcome()).isEqualTo(Outcome.OK);
+        host.close();
+        host = new HostUnderTest(directory);
+
+        String reason = host.run("api", RESTORE, "a").reason();
+        assertThat(reason).contains("spwan", "has never started the service").endsWith(" && ark kit push api");
+        String command = reason.substring(reason.indexOf("cp -rf"), reason.indexOf(" && ark"));
+        assertThat(new ProcessBuilder("sh", "-c", command).inheritIO().start().waitFor())
+                .isZero();
+        assertThat(helper).content().contains("ctx.exec");
+        host.describe("api");
+        assertThat(host.run("api", RESTORE, "a").outcome()).isEqualTo(Outcome.OK);
+    }
+
+    @Test
+    void onlyAVersionThatHasNeverStartedTheServiceIsBlamed() throws IOException {
+        Path obstacle = directory.resolve("obstacle");
+        scripts.executable("svc", "restore", "test ! -e " + obstacle + " && touch " + service);
+        assertThat(run(REMOVE).outcome()).isEqualTo(Outcome.OK);
+        assertThat(run(RESTORE).outcome()).isEqualTo(Outcome.OK);
+        assertThat(run(QUICK_CHECK).outcome()).isEqualTo(Outcome.HEALTHY);
+        assertThat(run(REMOVE).outcome()).isEqualTo(Outcome.OK);
+
+        Files.createFile(obstacle);
+        assertThat(run(RESTORE).reason()).contains("exit").doesNotContain("never started");
+
+        scripts.executable("svc", "restore", "tuoch " + service);
+        assertThat(run(RESTORE).reason()).contains("To go back", "kits/started/svc/.");
+    }
+
+    @Test
+    void aNodeThatHasNeverStartedTheServiceNamesWhatTheLastPushHasReplaced() {
+        scripts.file(".replaced/api/9/api.js", "older");
+        scripts.file(".replaced/api/10/api.js", "previous");
+        scripts.file("api.js", "export const restore = (ctx) => ctx.spwan(['true']), remove = () => {};");
+
+        assertThat(host.run("api", RESTORE, "a").reason()).contains("If a push is the cause", ".replaced/api/10/.");
+    }
+
     private void assertHeldBack(String why) {
         Finished check = run(QUICK_CHECK);
         assertThat(check.outcome()).as(check.reason()).isEqualTo(Outcome.HEALTHY);

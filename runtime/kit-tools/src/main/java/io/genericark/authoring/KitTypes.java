@@ -6,9 +6,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** The type declarations of script kits, {@code ark.d.ts} and {@code ark.pyi}, which each installation carries. Blocks on the disk. */
 public record KitTypes(Path directory) {
+    private static final Pattern MEMBER = Pattern.compile("^ {4}(?:readonly |def |async def )?(\\w+)\\??[(:<]");
 
     /** The declarations that come with the running program. */
     public static KitTypes ofThisInstallation() {
@@ -34,6 +38,26 @@ public record KitTypes(Path directory) {
         String text = Files.readString(kit);
         Files.writeString(kit, isPython(kit) ? typedPython(text) : typedJavaScript(text));
         return Optional.of(copy);
+    }
+
+    /**
+     * The names that a type has in the language of a script. A test requires that those of {@code Context} are what kits are given.
+     *
+     * @return empty if this installation lacks the declarations
+     */
+    public SortedSet<String> members(Path script, String type) throws IOException {
+        SortedSet<String> names = new TreeSet<>();
+        Optional<Path> types = of(script);
+        if (types.isPresent()) {
+            Pattern beginning = Pattern.compile(" *(?:class|interface) " + type + "\\b.*");
+            Files.readAllLines(types.get()).stream()
+                    .dropWhile(line -> !beginning.matcher(line).matches())
+                    .skip(1)
+                    .takeWhile(line -> line.isBlank() || line.startsWith("    "))
+                    .flatMap(line -> MEMBER.matcher(line).results())
+                    .forEach(member -> names.add(member.group(1)));
+        }
+        return names;
     }
 
     private Optional<Path> of(Path script) {

@@ -5,11 +5,16 @@ import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.RefusedFile;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs single actions of a kit with a trace, in a kit-host without a node. The directory of the place keeps the resource's state, and what a
@@ -17,7 +22,9 @@ import java.util.function.Consumer;
  */
 public final class TrialRun implements AutoCloseable {
     private final TrialHost host;
-    private final KitInfo kit;
+    private final TrialHost.Place place;
+    private final String name;
+    private @Nullable KitInfo kit;
     private long actions;
     private boolean killsService;
 
@@ -33,46 +40,69 @@ public final class TrialRun implements AutoCloseable {
         }
     }
 
-    private TrialRun(TrialHost host, KitInfo kit) {
+    private TrialRun(TrialHost host, TrialHost.Place place, String name) {
         this.host = host;
-        this.kit = kit;
+        this.place = place;
+        this.name = name;
     }
 
-    /** @param log receives the lines of all actions at once, on another thread */
-    public static TrialRun open(TrialHost.Place place, String name, Consumer<FromHost.LogLine> log)
-            throws Unusable, IOException, TrialHost.Lost, InterruptedException {
+    /**
+     * Starts a kit-host for this kit; {@link #load} comes next.
+     *
+     * @param log receives the lines of all actions at once, on another thread
+     */
+    public static TrialRun open(TrialHost.Place place, String name, Consumer<FromHost.LogLine> log) throws IOException {
         TrialHost host = TrialHost.start(place.only(Set.of(name)).resumable());
-        boolean isOpen = false;
-        try {
-            host.onLog(log);
-            TrialRun run = new TrialRun(host, find(host, place, name));
-            isOpen = true;
-            return run;
-        } finally {
-            if (!isOpen) {
-                host.leave();
+        host.onLog(log);
+        return new TrialRun(host, place, name);
+    }
+
+    /** Loads the kit as its files are now. The kit-host stays, so that loading it again after an edit is quick. */
+    public KitInfo load() throws Unusable, TrialHost.Lost, InterruptedException {
+        var _ = host.ready();
+        host.lease(Duration.ofDays(1));
+        FromHost.Described described = host.describe(name);
+        KitInfo found = name.indexOf(':') >= 0
+                ? described.kit().orElseThrow(() -> new Unusable(described.reason()))
+                : find(host.latest());
+        kit = found;
+        return found;
+    }
+
+    /** The kit-host would run the previous version of a file that no longer loads. */
+    private KitInfo find(FromHost.Ready ready) throws Unusable {
+        KitInfo found = KitChoice.find(ready, name)
+                .orElseThrow(() -> new Unusable(KitChoice.whyNot(ready, name, place.scripts(), place.plugins())));
+        for (RefusedFile refused : ready.refused()) {
+            if (refused.file().equals(found.source())) {
+                throw new Unusable(refused.file() + ": " + refused.reason());
             }
         }
+        return found;
     }
 
-    private static KitInfo find(TrialHost host, TrialHost.Place place, String name)
-            throws Unusable, TrialHost.Lost, InterruptedException {
+    /** The file or directory of the kit, whether it has loaded or not; empty if there is none. */
+    public Optional<Path> source() throws TrialHost.Lost, InterruptedException {
         FromHost.Ready ready = host.ready();
-        if (name.indexOf(':') >= 0) {
-            FromHost.Described described = host.describe(name);
-            return described.kit().orElseThrow(() -> new Unusable(described.reason()));
-        }
         return KitChoice.find(ready, name)
-                .orElseThrow(() -> new Unusable(KitChoice.whyNot(ready, name, place.scripts(), place.plugins())));
+                .map(KitInfo::source)
+                .or(() -> KitChoice.refused(ready, name).map(RefusedFile::file))
+                .map(Path::of);
     }
 
+    /** Keeps the engine of the kit's language running while no action needs it. */
+    public void keepWarm() {
+        host.prepare(KitChoice.bare(name));
+    }
+
+    /** The kit as it was last loaded. */
     public KitInfo kit() {
-        return kit;
+        return Objects.requireNonNull(kit, "the kit is not loaded");
     }
 
     /** The timeout that the kit declares. */
     public Duration timeout(KitAction action) {
-        var timeouts = kit.descriptor().timeouts();
+        var timeouts = kit().descriptor().timeouts();
         return switch (action) {
             case RESTORE, DEEP_CHECK, PREPARE_MOVE -> timeouts.restore();
             case REMOVE -> timeouts.remove();
@@ -88,7 +118,7 @@ public final class TrialRun implements AutoCloseable {
                         ++actions,
                         target.tag(),
                         target.id(),
-                        kit.descriptor().name(),
+                        kit().descriptor().name(),
                         action,
                         target.parameters(),
                         action.changes() ? 1 : 0,

@@ -229,6 +229,12 @@ public final class NodeAccess {
         return has(read, name) ? read : kits();
     }
 
+    /** Makes the node read its kits again now, and returns all of them. */
+    public AdminReply.KitList kitsReadAgain(String name) {
+        var _ = ask(new AdminRequest.OneKit(name), AdminReply.KitList.class);
+        return kits();
+    }
+
     private static boolean has(AdminReply.KitList list, String name) {
         return list.kits().stream().anyMatch(kit -> kit.name().equals(name));
     }

@@ -7,7 +7,6 @@ import io.genericark.core.kit.KitVersion;
 import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterNode;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -87,7 +86,7 @@ public record KitRow(String kit, List<String> resources, long push, List<Place> 
             return new Place(node.id().value(), needed ? "missing" : "none", "", "");
         }
         var differs = reference.filter(there::differsFrom).isPresent();
-        return new Place(node.id().value(), differs ? "differs" : "same", there.version(), there.hash());
+        return new Place(node.id().value(), differs ? "differs" : "same", there.version(), there.shownHash());
     }
 
     private static boolean isExtended(ClusterSnapshot snapshot, Tag tag, NodeId node) {
@@ -109,6 +108,8 @@ public record KitRow(String kit, List<String> resources, long push, List<Place> 
     }
 
     private static Optional<KitVersion> mostOften(List<KitVersion> all) {
-        return all.stream().max(Comparator.comparingInt(kit -> Collections.frequency(all, kit)));
+        return all.stream()
+                .max(Comparator.comparingLong(
+                        kit -> all.stream().filter(kit::isSameAs).count()));
     }
 }

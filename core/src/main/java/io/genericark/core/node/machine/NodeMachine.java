@@ -73,6 +73,7 @@ public final class NodeMachine {
             return;
         }
         var readable = nodeStep.cluster.has(Feature.KIT_TRAITS) ? kits : kits.withoutTraits();
+        readable = nodeStep.cluster.has(Feature.OWN_KIT_FILES) ? readable : readable.withoutOwnHashes();
         readable = nodeStep.cluster.has(Feature.LIVE_PARAMETERS) ? readable : readable.withoutLiveParameters();
         var reported = nodeStep.cluster.kits().reported(nodeStep.self, nodeStep.incarnation);
         if (kits.equals(reported)) {

@@ -162,7 +162,7 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
         return state.kits().onNodes().entrySet().stream()
                 .filter(node -> node.getValue().report().kits().containsKey(kit))
                 .min(Comparator.comparing(node ->
-                        !served.kit().equals(node.getValue().report().kits().get(kit))))
+                        !served.kit().isSameAs(node.getValue().report().kits().getOrDefault(kit, served.kit()))))
                 .map(Map.Entry::getKey)
                 .orElse(null);
     }

@@ -54,6 +54,11 @@ public final class ContentHash {
         return hex(digest);
     }
 
+    /** Hashes the files of a kit, which are one or several. */
+    public static String ofKit(Path directory, Collection<Path> files) {
+        return files.size() == 1 ? of(files.iterator().next()) : of(directory, files);
+    }
+
     public static String ofBytes(byte[] content) {
         MessageDigest digest = sha256();
         digest.update(content);

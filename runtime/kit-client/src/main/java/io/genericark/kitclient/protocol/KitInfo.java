@@ -1,5 +1,6 @@
 package io.genericark.kitclient.protocol;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.genericark.api.Ability;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.ParameterSpec;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  * @param findings mistakes in its jar that do not keep it from loading
  * @param guesses the defaults that its code has decided
  * @param agentParameters present if it hands its parameters on to an agent
+ * @param ownHash of only the files that it consists of; present if {@code hash} covers all helpers of its language
  */
 public record KitInfo(
         KitDescriptor descriptor,
@@ -33,7 +35,8 @@ public record KitInfo(
         String policy,
         List<Preflight.Finding> findings,
         List<Guess> guesses,
-        Optional<AgentParameters> agentParameters) {
+        Optional<AgentParameters> agentParameters,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> ownHash) {
     /** A kit without findings and guesses. */
     public KitInfo(
             KitDescriptor descriptor,
@@ -42,7 +45,17 @@ public record KitInfo(
             String hash,
             List<String> needs,
             String policy) {
-        this(descriptor, abilities, source, hash, needs, policy, List.of(), List.of(), Optional.empty());
+        this(
+                descriptor,
+                abilities,
+                source,
+                hash,
+                needs,
+                policy,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public KitInfo {

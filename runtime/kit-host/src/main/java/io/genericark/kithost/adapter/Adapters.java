@@ -10,6 +10,7 @@ import io.genericark.process.Services;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -111,7 +112,8 @@ public final class Adapters {
                 "",
                 List.of(),
                 List.of(),
-                kit.agentParameters());
+                kit.agentParameters(),
+                Optional.empty());
     }
 
     /** Everything on this machine that can be adapted now. */

@@ -9,9 +9,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -70,11 +72,23 @@ public final class Snapshots {
                     throw new IOException(source + " holds more than " + MAX_BYTES / (1024 * 1024)
                             + " MiB; move everything that is not a script elsewhere");
                 }
-                Path to = copy.resolve(source.relativize(file));
-                makeDirectory(file.resolveSibling("."), to.resolveSibling("."));
-                copy(file, to);
+                copyOne(file, copy.resolve(source.relativize(file)));
             }
         });
+    }
+
+    /** Copies a file as {@link #take} does, with the directories that it needs. */
+    public static void copyOne(Path file, Path to) throws IOException {
+        makeDirectory(file.resolveSibling("."), to.resolveSibling("."));
+        copy(file, to);
+    }
+
+    /** The files that a copy of this directory has. */
+    public static List<Path> files(Path directory) throws IOException {
+        List<Path> files = new ArrayList<>();
+        TreeStamp.walk(directory, (file, _) -> files.add(file));
+        files.removeIf(file -> !Files.isRegularFile(file));
+        return files;
     }
 
     /** Creates a directory and its parents, each readable for the same users as its original. */

@@ -21,6 +21,7 @@ import io.genericark.kithost.jar.IamPolicy;
 import io.genericark.kithost.jar.JarKits;
 import io.genericark.kithost.script.ExecutableKit;
 import io.genericark.kithost.script.InstalledKit;
+import io.genericark.kithost.script.KeptKit;
 import io.genericark.kithost.script.KeptKits;
 import io.genericark.kithost.script.ScriptKits;
 import io.genericark.kithost.script.ShippedKits;
@@ -96,7 +97,8 @@ public final class Catalogue {
         this.jars = new JarKits(plugins);
         this.adapters = adapters;
         this.children = children;
-        this.inService = new KitsInService(this, copies);
+        this.inService = new KitsInService(
+                this, copies, Optional.of(copies.started(directory)).filter(_ -> wanted.isEmpty()));
     }
 
     /** The empty catalogue of a kit-host with these settings. */
@@ -245,17 +247,21 @@ public final class Catalogue {
         byName.forEach((name, same) -> {
             if (same.size() == 1) {
                 FoundKit only = same.getFirst();
+                Optional<KeptKit> inUse = inService.heldBackVersion(name);
                 usable.put(name, only.kit());
                 infos.add(new KitInfo(
                         only.kit().descriptor(),
                         new TreeSet<>(only.kit().abilities()),
                         only.source(),
-                        inService.hashInUse(name).orElse(only.hash()),
+                        inUse.map(KeptKit::hash).orElse(only.hash()),
                         needs(only.kit()),
                         IamPolicy.of(only.kit()),
                         jars.find(name).map(JarKits.LoadedJar::findings).orElse(List.of()),
                         guesses(only),
-                        Optional.empty()));
+                        Optional.empty(),
+                        Optional.of(inUse.map(KeptKit::ownHash)
+                                        .orElse(only.own().hash()))
+                                .filter(hash -> !hash.isEmpty())));
             } else {
                 same.forEach(each -> refused.add(new RefusedFile(each.source(), duplicate(name, same))));
             }

@@ -9,6 +9,7 @@ import io.genericark.kithost.script.ExecutableKit;
 import io.genericark.kithost.script.InstalledKit;
 import io.genericark.kithost.script.KeptKit;
 import io.genericark.kithost.script.KeptKits;
+import io.genericark.kithost.script.StartedKits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -56,19 +57,21 @@ final class KitsInService {
 
     private final Catalogue catalogue;
     private final KeptKits copies;
+    private final Optional<KitStarts> starts;
     private final Map<String, HeldBack> heldBack = new ConcurrentHashMap<>();
 
-    KitsInService(Catalogue catalogue, KeptKits copies) {
+    /** @param started empty in a trial, whose author does not want to go back */
+    KitsInService(Catalogue catalogue, KeptKits copies, Optional<StartedKits> started) {
         this.catalogue = catalogue;
         this.copies = copies;
+        this.starts = started.map(kits -> new KitStarts(catalogue, copies, kits));
     }
 
     /** What the node reports for a kit that is held back, so that no advice spreads the damaged version. */
-    Optional<String> hashInUse(String kit) {
+    Optional<KeptKit> heldBackVersion(String kit) {
         return heldBack.values().stream()
                 .map(HeldBack::kept)
                 .filter(kept -> kept.name().equals(kit))
-                .map(KeptKit::hash)
                 .findFirst();
     }
 
@@ -79,6 +82,15 @@ final class KitsInService {
 
     /** Throws only before a kit is called. */
     KitCall.Answer perform(ActionRequest request, ActionContext ctx, Call call)
+            throws KitException, InterruptedException {
+        Call observed = kit -> {
+            KitCall.Answer answer = call.with(kit);
+            return starts.map(all -> all.after(request, kit, answer)).orElse(answer);
+        };
+        return withChosenVersion(request, ctx, observed);
+    }
+
+    private KitCall.Answer withChosenVersion(ActionRequest request, ActionContext ctx, Call call)
             throws KitException, InterruptedException {
         if (!catalogue.isLoaded(request.kit()) && loadsTooLong(request, ctx)) {
             return notLoaded(
@@ -200,6 +212,7 @@ final class KitsInService {
         if (isGood(answer) || (answer.outcome() == Outcome.UNSUPPORTED && request.mayChange())) {
             if (isRegularCheck(request)) {
                 useReleaseStepOf(edited, ctx);
+                starts.ifPresent(all -> all.beforeReplacing(kept));
                 keep(request, ctx, installed);
             }
             return answer;
@@ -314,6 +327,7 @@ final class KitsInService {
 
     /** Deletes the copy that a resource no longer needs. */
     void forget(String tag) {
+        starts.ifPresent(all -> all.forget(tag));
         if (heldBack.remove(tag) != null) {
             catalogue.reportAgain();
         }

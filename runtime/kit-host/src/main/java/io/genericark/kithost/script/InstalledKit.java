@@ -5,6 +5,7 @@ import io.genericark.kitclient.plugins.PluginFiles;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
+import io.genericark.kithost.files.OwnFiles;
 import io.genericark.kithost.jar.JarKits;
 import io.genericark.process.FileAccess;
 import java.io.IOException;
@@ -23,16 +24,23 @@ import org.jspecify.annotations.Nullable;
  * @param entry its file or directory
  * @param snapshot the copy of the scripts directory that has its last good version; for a jar, the file that was loaded
  * @param hash of that version
+ * @param own its files, if it is in JavaScript or Python
  * @param key differs for each version that could behave differently
  * @param kit empty when its executables cannot be used as they are
  * @param problem why not
  */
 public record InstalledKit(
-        Path entry, Path snapshot, String hash, String key, Optional<RecoveryKit> kit, String problem) {
+        Path entry, Path snapshot, String hash, OwnFiles own, String key, Optional<RecoveryKit> kit, String problem) {
 
     static InstalledKit ofFunctions(FoundKit found, Path snapshot) {
         return new InstalledKit(
-                Path.of(found.source()), snapshot, found.hash(), found.hash(), Optional.of(found.kit()), "");
+                Path.of(found.source()),
+                snapshot,
+                found.hash(),
+                found.own(),
+                found.ownHash(),
+                Optional.of(found.kit()),
+                "");
     }
 
     /** The kit of a jar. */
@@ -49,7 +57,7 @@ public record InstalledKit(
             Optional<RecoveryKit> known = before != null && before.key.equals(key) ? before.kit : Optional.empty();
             RecoveryKit kit = known.isPresent() ? known.get() : load(entry, children);
             if (!ExecutableKit.isTruncated(found.kit(), kit)) {
-                return new InstalledKit(entry, snapshot, found.hash(), key, Optional.of(kit), "");
+                return new InstalledKit(entry, snapshot, found.hash(), found.own(), key, Optional.of(kit), "");
             }
             problem = entry + " is empty";
         } catch (NoSuchFileException e) {
@@ -57,7 +65,7 @@ public record InstalledKit(
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             problem = String.valueOf(e.getMessage());
         }
-        return new InstalledKit(entry, snapshot, found.hash(), found.hash(), Optional.empty(), problem);
+        return new InstalledKit(entry, snapshot, found.hash(), found.own(), found.hash(), Optional.empty(), problem);
     }
 
     private static RecoveryKit load(Path entry, Children children) {

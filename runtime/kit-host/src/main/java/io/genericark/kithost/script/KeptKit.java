@@ -70,6 +70,8 @@ public final class KeptKit {
         facts.setProperty("jar", Boolean.toString(installed.isJar()));
         facts.setProperty("key", installed.key());
         facts.setProperty("hash", Files.isDirectory(entry) ? ContentHash.ofAll(entry) : installed.hash());
+        facts.setProperty("own-hash", installed.own().hash());
+        facts.setProperty("own-files", String.join("\n", installed.own().names()));
         facts.setProperty(
                 "parts",
                 installed.kit().isPresent()
@@ -116,6 +118,20 @@ public final class KeptKit {
         return fact("hash");
     }
 
+    /** The hash of only its own files; empty unless the kit is in JavaScript or Python, and for a copy that version 0.6.0 has kept. */
+    public String ownHash() {
+        return fact("own-hash");
+    }
+
+    List<String> ownFiles() {
+        return fact("own-files").lines().toList();
+    }
+
+    /** The copy of the kit's file or directory. */
+    Path entry() {
+        return directory.resolve(SCRIPTS).resolve(fact("entry"));
+    }
+
     /** Whether this is the installed version. */
     public boolean is(InstalledKit installed) {
         return installed.key().equals(facts.getProperty("key"));
@@ -139,7 +155,7 @@ public final class KeptKit {
             }
             if (kit == null) {
                 Path scripts = directory.resolve(SCRIPTS);
-                LoadedScript loaded = loader.load(scripts.resolve(fact("entry")), scripts, LoadedScript.Version.NONE);
+                LoadedScript loaded = loader.load(entry(), scripts, LoadedScript.Version.NONE);
                 loader.closeAllBut(loaded.kit().map(FoundKit::kit).stream().toList());
                 kit = loaded.kit()
                         .map(FoundKit::kit)
@@ -161,7 +177,7 @@ public final class KeptKit {
     }
 
     private RecoveryKit loadJar() throws KitException {
-        Path jar = directory.resolve(SCRIPTS).resolve(fact("entry"));
+        Path jar = entry();
         try {
             return JarKits.loadCopy(plugins, jar, name());
         } catch (IOException e) {

@@ -53,6 +53,11 @@ public final class KeptKits {
         return Optional.ofNullable(byTag.get(tag));
     }
 
+    /** The versions that have started a service, which are kept next to these. */
+    public StartedKits started(Path scripts) {
+        return new StartedKits(directory.resolveSibling("started"), scripts);
+    }
+
     private void read() {
         if (isRead) {
             return;

@@ -2,6 +2,7 @@ package io.genericark.kithost.script;
 
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kithost.files.FoundKit;
+import io.genericark.kithost.files.OwnFiles;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +33,12 @@ record LoadedScript(
      *
      * @param hash the hash of their contents
      * @param key the hash, and everything else whose change requires loading them again
+     * @param own the files that a kit in JavaScript or Python uses among them
      */
-    record Version(String hash, String key) {
+    record Version(String hash, String key, OwnFiles own) {
 
         /** The version of files that cannot be read. */
-        static final Version NONE = new Version("", "");
+        static final Version NONE = new Version("", "", OwnFiles.NONE);
     }
 
     static LoadedScript helper(String source, Path copy, Version version) {
@@ -80,7 +82,7 @@ record LoadedScript(
                 source,
                 copy,
                 known,
-                kit.map(each -> current ? new FoundKit(each.kit(), each.source(), known.hash()) : each),
+                kit.map(each -> current ? new FoundKit(each.kit(), each.source(), known.hash(), known.own()) : each),
                 refusal,
                 cause);
     }
@@ -98,7 +100,7 @@ record LoadedScript(
                 ? source + " " + ExecutableKit.IS_EMPTY
                 : refusal.orElse("it no longer has a kit object or functions; delete the file if this is intended");
         String stays =
-                "; the previous version stays in use (" + last.get().hash().substring(0, SHOWN) + ")";
+                "; the previous version stays in use (" + last.get().ownHash().substring(0, SHOWN) + ")";
         return new LoadedScript(
                 source, before == null ? copy : before.copy, version, last, Optional.of(why + stays), cause);
     }

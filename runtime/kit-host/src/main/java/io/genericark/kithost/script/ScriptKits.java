@@ -51,6 +51,7 @@ public final class ScriptKits {
     private final ScriptLoader loader;
     private final Map<String, LoadedScript> loaded = new ConcurrentSkipListMap<>();
     private final Children children;
+    private final Python python;
     private final Map<String, InstalledKit> executables = new ConcurrentHashMap<>();
     /** Does not change during a load, which an action must not wait for. */
     private volatile List<LoadedScript> published = List.of();
@@ -108,6 +109,7 @@ public final class ScriptKits {
         this.isWanted = isWanted;
         this.snapshots = new Snapshots(this.directory, work);
         this.children = children;
+        this.python = python;
         this.loader = new ScriptLoader(this.directory, children, python);
     }
 
@@ -141,7 +143,7 @@ public final class ScriptKits {
 
     /** What the last load has found that may not do what its author meant. */
     public List<FileWarning> warnings() {
-        return ScriptWarnings.of(published);
+        return ScriptWarnings.of(published, python);
     }
 
     boolean isRetryDue() {
@@ -304,10 +306,10 @@ public final class ScriptKits {
         }
     }
 
-    /** Whether a file directly below the directory is known not to be a kit, so that kits may import it. */
+    /** Whether a file directly below the directory is known not to be a kit, so that kits may import it. A trial takes all other files for helpers. */
     private boolean isHelper(String name) {
         LoadedScript known = loaded.get(name);
-        return known != null && known.isHelper();
+        return known == null ? !isWanted.test(directory.resolve(name)) : known.isHelper();
     }
 
     private List<Path> entries(Predicate<Path> which) throws IOException {

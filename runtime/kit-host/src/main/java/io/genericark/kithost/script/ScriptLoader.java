@@ -2,11 +2,13 @@ package io.genericark.kithost.script;
 
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.plugins.ContentHash;
+import io.genericark.kitclient.plugins.KitSources;
 import io.genericark.kitclient.plugins.PythonImports;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
+import io.genericark.kithost.files.OwnFiles;
 import io.genericark.text.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,11 +50,11 @@ final class ScriptLoader {
     }
 
     /**
-     * Returns the version of an entry. For a file of functions it includes the helpers in the same language, which the file may
-     * import.
+     * Returns the version of an entry. For a file of functions, the hash covers all helpers in the same language, because nodes up to version
+     * 0.6.0 compare that; later ones compare its own files.
      *
      * @param copy the copy of the scripts directory
-     * @param isHelper whether kits may import a file directly below the directory
+     * @param isHelper whether a file directly below the directory is known not to be a kit
      */
     LoadedScript.Version version(Path entry, Path copy, Predicate<String> isHelper) throws IOException {
         if (Files.isDirectory(entry)) {
@@ -62,17 +64,28 @@ final class ScriptLoader {
             return version(ContentHash.ofAll(entry), executable);
         }
         Path file = copy.resolve(name(entry));
-        Optional<Pattern> language = language(name(entry));
-        List<Path> files = new ArrayList<>(language.isPresent() ? helpers(copy, language.get(), isHelper) : List.of());
-        files.remove(file);
-        files.add(file);
+        if (language(name(entry)).isPresent()) {
+            return versionOfFunctions(
+                    file,
+                    copy,
+                    name -> Files.isDirectory(copy.resolve(name))
+                            ? !ExecutableKit.looksLikeOne(directory.resolve(name))
+                            : isHelper.test(name));
+        }
         boolean isKit = ExecutableKit.isOne(entry);
         Path description = ExecutableKit.description(file);
-        if (isKit && Files.exists(description)) {
-            files.add(description);
-        }
-        String hash = files.size() == 1 ? ContentHash.of(file) : ContentHash.of(copy, files);
-        return version(hash, Files.getLastModifiedTime(file) + (isKit ? " executable" : ""));
+        return version(
+                ContentHash.ofKit(
+                        copy, isKit && Files.exists(description) ? List.of(file, description) : List.of(file)),
+                Files.getLastModifiedTime(file) + (isKit ? " executable" : ""));
+    }
+
+    private static LoadedScript.Version versionOfFunctions(Path file, Path copy, Predicate<String> isHelper)
+            throws IOException {
+        KitSources sources = new KitSources(file);
+        String hash = ContentHash.ofKit(copy, sources.withAllHelpers(isHelper));
+        OwnFiles own = OwnFiles.of(copy, sources.all(isHelper));
+        return new LoadedScript.Version(hash, hash + " " + own.hash() + " " + Files.getLastModifiedTime(file), own);
     }
 
     /** The hash of a shipped kit. It covers only the helpers that the kit imports, so that it does not change with other kits. */
@@ -82,7 +95,7 @@ final class ScriptLoader {
         }
         List<Path> files = new ArrayList<>(PythonImports.of(entry));
         files.add(entry);
-        return files.size() == 1 ? ContentHash.of(entry) : ContentHash.of(entry.resolveSibling(""), files);
+        return ContentHash.ofKit(entry.resolveSibling(""), files);
     }
 
     /** Returns the version of a shipped kit. */
@@ -94,28 +107,15 @@ final class ScriptLoader {
     }
 
     private static LoadedScript.Version version(String hash, Object more) {
-        return new LoadedScript.Version(hash, hash + " " + more);
-    }
-
-    private List<Path> helpers(Path copy, Pattern language, Predicate<String> isHelper) throws IOException {
-        try (Stream<Path> all = Files.walk(copy)) {
-            return all.filter(Files::isRegularFile)
-                    .filter(file -> language.matcher(name(file)).find())
-                    .filter(file -> {
-                        Path top = copy.relativize(file).getName(0);
-                        return copy.resolve(top).equals(file)
-                                ? isHelper.test(top.toString())
-                                : !ExecutableKit.looksLikeOne(directory.resolve(top));
-                    })
-                    .toList();
-        }
+        return new LoadedScript.Version(hash, hash + " " + more, OwnFiles.NONE);
     }
 
     /** Loads an entry. The result also contains errors. */
     LoadedScript load(Path entry, Path copy, LoadedScript.Version version) {
         try {
             return kit(entry, copy)
-                    .map(kit -> LoadedScript.kit(new FoundKit(kit, entry.toString(), version.hash()), copy, version))
+                    .map(kit -> LoadedScript.kit(
+                            new FoundKit(kit, entry.toString(), version.hash(), version.own()), copy, version))
                     .orElse(LoadedScript.helper(entry.toString(), copy, version));
         } catch (LoadTimeoutException e) {
             return LoadedScript.undecided(entry.toString(), copy, version, e);

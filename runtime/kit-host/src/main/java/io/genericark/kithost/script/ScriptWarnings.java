@@ -2,6 +2,7 @@ package io.genericark.kithost.script;
 
 import io.genericark.api.Ability;
 import io.genericark.api.RecoveryKit;
+import io.genericark.kitclient.plugins.SandboxRefusals;
 import io.genericark.kitclient.protocol.FileWarning;
 import io.genericark.kitclient.protocol.IgnoredScript;
 import io.genericark.kitclient.protocol.Python;
@@ -23,12 +24,45 @@ final class ScriptWarnings {
                     + "(status|monitor|check|quick[_-]?check(?:\\.\\w+)?|health(?:[_-]?check)?|check_?health|is_?(?:running|healthy|alive))"
                     + "\\s*([=(:]|$)");
 
+    private static final int NAMED_USES = 10;
+
     private ScriptWarnings() {}
 
-    static List<FileWarning> of(Collection<LoadedScript> entries) {
+    static List<FileWarning> of(Collection<LoadedScript> entries, Python python) {
         return entries.stream()
-                .flatMap(entry -> warning(entry, entries).map(text -> new FileWarning(entry.source(), text)).stream())
+                .flatMap(entry -> Stream.of(refusedBySandbox(entry, python), warning(entry, entries))
+                        .flatMap(Optional::stream)
+                        .map(text -> new FileWarning(entry.source(), text)))
                 .toList();
+    }
+
+    private static Optional<String> refusedBySandbox(LoadedScript entry, Python python) {
+        if (entry.kit().isEmpty()
+                || !entry.source().endsWith(".py")
+                || entry.refusal().isPresent()
+                || !isSandboxed(python)) {
+            return Optional.empty();
+        }
+        try {
+            List<String> uses = SandboxRefusals.of(
+                            entry.copy().resolve(Path.of(entry.source()).getFileName()))
+                    .stream()
+                    .map(use -> use.name() + " (" + entry.copy().relativize(use.file()) + ":" + use.line() + ")")
+                    .toList();
+            String more = uses.size() > NAMED_USES
+                    ? " and " + (uses.size() - NAMED_USES) + " more that ark kit lint names"
+                    : "";
+            return Optional.of("uses what the sandbox refuses: "
+                            + String.join(", ", uses.subList(0, Math.min(NAMED_USES, uses.size()))) + more + ". Next: "
+                            + Python.DECLARE_SYSTEM)
+                    .filter(_ -> !uses.isEmpty());
+        } catch (IOException gone) {
+            return Optional.empty(); // the next scan reports that
+        }
+    }
+
+    private static boolean isSandboxed(Python python) {
+        return python == Python.GRAALPY || python.isGraalPy();
     }
 
     private static Optional<String> warning(LoadedScript entry, Collection<LoadedScript> all) {
@@ -37,11 +71,14 @@ final class ScriptWarnings {
         if (!entry.isHelper()) {
             return entry.kit().filter(_ -> entry.refusal().isEmpty()).flatMap(found -> ofKit(found.kit(), source));
         }
-        boolean isDescription = all.stream()
-                .filter(other -> other.kit().isPresent())
-                .anyMatch(other ->
-                        ExecutableKit.description(Path.of(other.source())).equals(source));
-        return isDescription || source.toString().matches(".*\\.(d\\.ts|pyi)")
+        boolean isPartOfKit = all.stream()
+                .flatMap(other -> other.kit().stream())
+                .anyMatch(kit -> ExecutableKit.description(Path.of(kit.source()))
+                                .equals(source)
+                        || kit.own().names().stream()
+                                .anyMatch(name -> source.endsWith(Path.of(name).getName(0))));
+        boolean isForEditors = source.toString().matches(".*\\.(d\\.ts|pyi)");
+        return isPartOfKit || isForEditors
                 ? Optional.empty()
                 : Optional.of("is not a kit, because " + IgnoredScript.cause(source));
     }

@@ -50,7 +50,7 @@ class ScriptKitsTest {
     }
 
     @Test
-    void aHelperCountsInTheHashOfEachKitOfItsLanguageAndNoOtherKitDoes() throws IOException {
+    void theHashThatEarlierVersionsCompareCoversEachHelperOfTheLanguageAndNoOtherKit() throws IOException {
         Files.writeString(scripts.resolve("a.js"), KIT);
         load();
         String alone = hashes.getFirst();
@@ -71,6 +71,29 @@ class ScriptKitsTest {
         Files.delete(scripts.resolve("helper.js"));
         load();
         assertThat(hashes).first().isEqualTo(alone);
+    }
+
+    @Test
+    void aKitIsTheFilesThatItImports() throws IOException {
+        Files.writeString(scripts.resolve("api.js"), KIT);
+        Files.writeString(scripts.resolve("nats.js"), "import port from './nats.json' with { type: 'json' };\n" + KIT);
+        Files.writeString(scripts.resolve("nats.json"), "4222");
+        Files.writeString(scripts.resolve("util.js"), "export const word = 1;\n");
+        List<String> before = ownHashes();
+
+        Files.writeString(scripts.resolve("util.js"), "export const word = 22;\n");
+        assertThat(ownHashes()).hasSize(2).isEqualTo(before);
+
+        Files.writeString(scripts.resolve("nats.json"), "14222");
+        assertThat(ownHashes()).hasSize(2).startsWith(before.getFirst()).doesNotContain(before.getLast());
+        assertThat(kits.warnings()).noneMatch(warning -> warning.file().endsWith("nats.json"));
+    }
+
+    private List<String> ownHashes() {
+        List<String> own = new ArrayList<>();
+        kits.load(kit -> own.add(kit.ownHash()), file -> refused.add(file.reason()));
+        assertThat(refused).isEmpty();
+        return own;
     }
 
     @Test

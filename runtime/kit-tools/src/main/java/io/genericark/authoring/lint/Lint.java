@@ -1,7 +1,11 @@
 package io.genericark.authoring.lint;
 
+import io.genericark.authoring.KitTypes;
 import io.genericark.core.Severity;
+import io.genericark.kitclient.plugins.KitSources;
+import io.genericark.kitclient.plugins.ScriptSource;
 import io.genericark.kitclient.protocol.FromHost;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,21 +42,57 @@ public final class Lint {
         loaded.forEach(kit -> kit.guesses()
                 .forEach(guess ->
                         findings.add(LintFinding.info(guess.file(), guess.line(), guess.text(), guess.next()))));
-        if (Files.isDirectory(path)) {
-            findings.addAll(ExecutableFiles.findings(path));
-            findings.addAll(LifeKeeperFiles.findings(path));
-            findings.addAll(StartedByOthers.findings(path));
-        } else if (!path.toString().endsWith(".jar") && !path.toString().endsWith(".zip")) {
-            findings.addAll(ScriptText.findings(path));
-            findings.addAll(LifeKeeperFiles.findings(path));
-            findings.addAll(StartedByOthers.findings(path));
-        }
+        findings.addAll(ofFiles(path, KitTypes.ofThisInstallation()));
         refused.stream()
                 .map(LoadErrors::finding)
                 .filter(error -> findings.stream().noneMatch(known -> isSame(known, error)))
                 .forEach(findings::add);
-        findings.sort(Comparator.comparing(LintFinding::file).thenComparingInt(LintFinding::line));
-        return Optional.of(findings.stream().distinct().toList());
+        return Optional.of(sorted(findings));
+    }
+
+    /** What the text of a kit and of the helpers that it imports shows, by file and line. Needs no kit-host. */
+    public static List<LintFinding> ofFiles(Path source, KitTypes types) {
+        Path path = source.toAbsolutePath().normalize();
+        if (path.toString().endsWith(".jar") || path.toString().endsWith(".zip")) {
+            return List.of();
+        }
+        List<LintFinding> findings =
+                new ArrayList<>(Files.isDirectory(path) ? ExecutableFiles.findings(path) : ScriptText.findings(path));
+        findings.addAll(LifeKeeperFiles.findings(path));
+        findings.addAll(StartedByOthers.findings(path));
+        try {
+            List<ScriptSource> scripts = new KitSources(path).scripts();
+            for (ScriptSource script : scripts) {
+                findings.addAll(script.file().equals(path) ? List.of() : ScriptText.findingsInHelper(script.file()));
+                findings.addAll(ShortTimes.findings(script));
+            }
+            findings.addAll(new UnknownNames(scripts, types).findings());
+            findings.addAll(scripts.isEmpty() ? List.of() : SandboxedPython.findings(path));
+        } catch (IOException e) {
+            findings.add(LintFinding.warning(
+                    path.toString(), 0, "not all of its files were checked: " + e, "make them readable"));
+        }
+        return sorted(findings);
+    }
+
+    /**
+     * Whether a line of the kit must throw when it is reached. Other errors, such as a function that is never called, may be in a kit that
+     * works for its author.
+     */
+    public static boolean isCertainToFail(Path source, KitTypes types) {
+        try {
+            return new UnknownNames(new KitSources(source).scripts(), types)
+                    .findings().stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
+        } catch (IOException reportedAsFinding) {
+            return false;
+        }
+    }
+
+    private static List<LintFinding> sorted(List<LintFinding> findings) {
+        return findings.stream()
+                .distinct()
+                .sorted(Comparator.comparing(LintFinding::file).thenComparingInt(LintFinding::line))
+                .toList();
     }
 
     /** Whether another check has found this error, and says more about it. */

@@ -47,6 +47,15 @@ final class ScriptText {
     private ScriptText() {}
 
     static List<LintFinding> findings(Path file) {
+        return findings(file, FUNCTIONS);
+    }
+
+    /** A helper has no actions, so its functions may have any name. */
+    static List<LintFinding> findingsInHelper(Path file) {
+        return findings(file, List.of());
+    }
+
+    private static List<LintFinding> findings(Path file, List<String> actions) {
         List<String> lines;
         try {
             lines = TextFile.read(file).lines().toList();
@@ -58,19 +67,16 @@ final class ScriptText {
         boolean javaScript = file.toString().matches(".*\\.m?js");
         for (int i = 0; i < lines.size(); i++) {
             if (!COMMENT.matcher(lines.get(i)).find()) {
-                findings.addAll(line(file, i + 1, lines.get(i), python));
+                findings.addAll(line(file, i + 1, lines.get(i), python, actions));
                 if (javaScript) {
                     findings.addAll(missing(file, i + 1, lines));
                 }
             }
         }
-        if (python) {
-            findings.addAll(SandboxedPython.findings(file, lines));
-        }
         return findings;
     }
 
-    private static List<LintFinding> line(Path file, int number, String line, boolean python) {
+    private static List<LintFinding> line(Path file, int number, String line, boolean python, List<String> actions) {
         List<LintFinding> findings = new ArrayList<>();
         var writes = WRITES_TO_TMP.matcher(line);
         if (writes.find()) {
@@ -83,7 +89,7 @@ final class ScriptText {
         var function = FUNCTION.matcher(line);
         if (function.find()) {
             String name = String.valueOf(function.group(1));
-            FUNCTIONS.stream()
+            actions.stream()
                     .filter(known -> plain(known).equals(plain(name)) && !accepted(known, name, python))
                     .forEach(known -> findings.add(LintFinding.error(
                             file.toString(),

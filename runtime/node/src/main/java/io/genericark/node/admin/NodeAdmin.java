@@ -24,6 +24,7 @@ import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.candidates.KitCompatibility;
+import io.genericark.core.state.Feature;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.node.checks.DataMonitor;
@@ -32,6 +33,8 @@ import io.genericark.node.common.ReplicatedState;
 import io.genericark.node.common.TimingInForce;
 import io.genericark.node.execution.KitAnswers;
 import io.genericark.node.execution.KitHosts;
+import io.genericark.node.kits.PushContents;
+import io.genericark.node.kits.PushContents.Helpers;
 import io.genericark.node.kits.ScriptsDirectory;
 import io.genericark.node.membership.ClusterBootstrap;
 import io.genericark.node.membership.ClusterRecovery;
@@ -42,10 +45,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -234,9 +235,16 @@ final class NodeAdmin implements AdminService {
                     Failure.REFUSED, Message.of("nothing was pushed, because {}", Message.unstructured(harmful.get())));
         }
         try {
-            var files = files(ready, Path.of(source), push.helpers());
+            var contents = new PushContents(scripts, ready);
+            var helpers = replicatedState.state().has(Feature.OWN_KIT_FILES) ? Helpers.OWN : Helpers.ALL;
+            var files = contents.files(Path.of(source), push.helpers(), helpers);
             var problem = PushRules.problem(push.name(), files);
-            return problem == null ? then.apply(files) : failed(Failure.REFUSED, problem);
+            if (problem != null) {
+                return failed(Failure.REFUSED, problem);
+            }
+            var harm = contents.harm(
+                    push.name(), Path.of(source), files, pushReview.pushed().lastPushed());
+            return harm.isEmpty() ? then.apply(files) : failed(Failure.REFUSED, harm.get());
         } catch (IOException e) {
             return failed(Failure.REFUSED, Message.of("kit {} cannot be pushed: {}", push.name(), Message.of(e)));
         }
@@ -262,13 +270,6 @@ final class NodeAdmin implements AdminService {
                 .orElse("the kit has just been deleted. Next: ark kit list");
     }
 
-    /** The files of a kit, of what it may import, and of further helpers. */
-    private List<PushedFile> files(FromHost.Ready ready, Path source, List<String> more) throws IOException {
-        var helpers = new ArrayList<>(scripts.helpers(source, sources(ready)));
-        helpers.addAll(more);
-        return scripts.read(source, helpers);
-    }
-
     private AdminReply kitFiles() {
         var ready = kitHosts.kits();
         var found = new ArrayList<AdminReply.KitWithFiles>();
@@ -277,7 +278,7 @@ final class NodeAdmin implements AdminService {
             var source = Path.of(kit.source());
             if (scripts.contains(source)) {
                 try {
-                    var files = files(ready, source, List.of());
+                    var files = new PushContents(scripts, ready).files(source, List.of(), Helpers.ALL);
                     var problem = PushRules.problem(kit.descriptor().name(), files);
                     if (problem == null) {
                         found.add(new AdminReply.KitWithFiles(
@@ -313,13 +314,6 @@ final class NodeAdmin implements AdminService {
                 replicatedState.state().nodes().keySet());
         return submit(
                 new Command.PushKit(install.name(), self, install.to(), install.files()), install.timeoutMillis(), by);
-    }
-
-    private static Set<Path> sources(FromHost.Ready ready) {
-        var sources = new HashSet<Path>();
-        ready.kits().forEach(k -> sources.add(Path.of(k.source())));
-        ready.refused().forEach(r -> sources.add(Path.of(r.file())));
-        return sources;
     }
 
     private AdminReply submit(Command command, long timeoutMillis, String by) {

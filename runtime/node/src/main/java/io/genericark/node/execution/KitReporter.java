@@ -35,7 +35,9 @@ public final class KitReporter {
         var found = new TreeMap<String, KitVersion>();
         ready.kits()
                 .forEach(k -> found.put(
-                        k.descriptor().name(), new KitVersion(k.descriptor().version(), k.hash())));
+                        k.descriptor().name(),
+                        new KitVersion(
+                                k.descriptor().version(), k.hash(), k.ownHash().orElse(""))));
         ready.unloaded().forEach(k -> found.put(k.name(), new KitVersion(k.version(), k.hash())));
         kits = found;
         liveParameters.clear();

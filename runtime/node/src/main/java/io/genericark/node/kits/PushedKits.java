@@ -7,6 +7,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -93,7 +94,11 @@ public final class PushedKits implements AutoCloseable {
 
     private void work() {
         var pushed = newest.kits().pushed();
-        var due = pushed.values().stream().filter(this::isDue).toList();
+        // kits may share a helper, of which the latest push has the right version
+        var due = pushed.values().stream()
+                .filter(this::isDue)
+                .sorted(Comparator.comparingLong(PushedKit::number))
+                .toList();
         pushed.values().forEach(this::learnHashes);
         due.forEach(this::take);
         taken.accept(numbers(pushed));
@@ -119,7 +124,11 @@ public final class PushedKits implements AutoCloseable {
                     return;
                 }
                 scripts.write(kit);
-                scripts.delete(kit, leftOut(kit.name(), paths));
+                var gone = leftOut(kit.name(), paths);
+                if (newest.has(Feature.OWN_KIT_FILES)) {
+                    gone.removeAll(scripts.stillNeeded(kit, gone));
+                }
+                scripts.delete(kit, gone);
             } else if (isMissing(kit)) {
                 scripts.write(kit);
             }

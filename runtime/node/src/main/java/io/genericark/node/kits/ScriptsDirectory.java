@@ -1,10 +1,13 @@
 package io.genericark.node.kits;
 
+import io.genericark.core.kit.KitNames;
 import io.genericark.core.kit.PushRules;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.kitclient.plugins.ContentHash;
+import io.genericark.kitclient.plugins.KitSources;
 import io.genericark.kitclient.plugins.PythonImports;
+import io.genericark.kitclient.plugins.ScriptSource;
 import io.genericark.kitclient.protocol.ScriptDirectories;
 import io.genericark.process.FileAccess;
 import io.genericark.process.Platform;
@@ -23,6 +26,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +43,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ScriptsDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(ScriptsDirectory.class);
-    private static final List<String> LANGUAGES = List.of(".*\\.m?js", ".*\\.py");
     private static final String UNFINISHED = ".ark-push-";
     private static final String REPLACED = ".replaced";
     private static final int KEPT_PUSHES = 20;
@@ -133,28 +136,57 @@ public final class ScriptsDirectory {
     }
 
     /**
-     * What a kit's hash covers in addition to its own file: the files of its language that are not kits, because it may import them. A kit
-     * that is a directory has everything in it.
+     * The files that a kit in JavaScript or Python consists of, apart from its own. A kit that is a directory has everything in it.
      *
      * @param kits the files and directories that are kits
      */
-    public List<String> helpers(Path source, Collection<Path> kits) throws IOException {
-        var name = String.valueOf(source.getFileName());
-        var language = LANGUAGES.stream().filter(l -> name.matches(l)).findFirst();
-        if (language.isEmpty() || Files.isDirectory(source)) {
+    List<String> helpers(Path source, Collection<Path> kits) throws IOException {
+        return pushable(source, new KitSources(source).all(name -> !kits.contains(root.resolve(name))));
+    }
+
+    /** All helpers in the language of a kit. */
+    List<String> allHelpers(Path source, Collection<Path> kits) throws IOException {
+        return pushable(source, new KitSources(source).withAllHelpers(name -> !kits.contains(root.resolve(name))));
+    }
+
+    /** Leaves out what operators provide on each node by other means: links, secrets, and data that is too large for a push. */
+    private List<String> pushable(Path source, Collection<Path> files) throws IOException {
+        var names = new ArrayList<String>();
+        for (var file : files) {
+            if (!file.equals(source)
+                    && !isSecret(file)
+                    && file.toRealPath().equals(root.toRealPath().resolve(root.relativize(file)))
+                    && (ScriptSource.language(file).isPresent() || Files.size(file) <= PushRules.LARGEST_KIT)) {
+                names.add(text(root.relativize(file)));
+            }
+        }
+        return names;
+    }
+
+    /**
+     * The files among these that must stay although a push of this kit no longer has them. A script may use a helper that came with
+     * another kit, and a helper that nothing uses makes no kit differ.
+     */
+    List<String> stillNeeded(PushedKit kit, List<String> leftOut) throws IOException {
+        if (leftOut.isEmpty()) {
             return List.of();
         }
-        try (Stream<Path> all = Files.walk(root)) {
-            return all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                    .map(root::relativize)
-                    .filter(file -> String.valueOf(file.getFileName()).matches(language.get()))
-                    .filter(file -> !kits.contains(root.resolve(file.getName(0))))
-                    .map(ScriptsDirectory::text)
-                    .filter(file -> Arrays.stream(file.split("/", -1)).noneMatch(ScriptsDirectory::isLeftover))
-                    .filter(file -> !isSecret(root.resolve(file)))
-                    .sorted()
-                    .toList();
+        var entry = inside(kit.files().getFirst().path());
+        var leavesHelpers = root.equals(entry.getParent())
+                && ScriptSource.language(entry).isPresent()
+                && !new KitSources(entry).computesNames();
+        var used = new HashSet<Path>();
+        for (var script : entries(root)) {
+            if (Files.isRegularFile(script) && !leftOut.contains(text(root.relativize(script)))) {
+                used.addAll(new KitSources(script).all(_ -> false));
+            }
         }
+        return leftOut.stream()
+                .filter(path -> used.contains(root.resolve(path))
+                        || (leavesHelpers
+                                && ScriptSource.language(root.resolve(path)).isPresent()
+                                && !KitNames.withoutExtension(path).equals(kit.name())))
+                .toList();
     }
 
     /** A relative path as text, with {@code /} as the separator on every system. */

@@ -12,6 +12,7 @@ import io.genericark.core.command.Submission;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.NodeRole;
 import io.genericark.durable.StateDirectory;
 import java.nio.file.Files;
@@ -68,6 +69,35 @@ class PushedKitsTest {
             assertThat(next()).isEqualTo(Map.of("web", 3L, "other", 2L));
             assertThat(script("web.js")).hasContent("pushed again");
             assertThat(script(".replaced/web/3/web.js")).hasContent("edited");
+        });
+    }
+
+    @Test
+    void aPushDeletesNoFileThatAnotherKitMayUse() throws Exception {
+        apply(new Command.FinishUpgrade(Feature.OWN_KIT_FILES.level(), new TreeSet<>(List.of(A, B))));
+        push("web", file("web.mjs", "first"), file("lib/util.js", ""), file("port.json", "1"), file("notes.txt", ""));
+        running(kits -> {
+            kits.follow(state);
+            next();
+            Files.writeString(script("copied-by-hand.js"), "import port from './port.json';");
+            push("web", file("web.js", "second"));
+            kits.follow(state);
+            next();
+
+            assertThat(List.of(script("lib/util.js"), script("port.json"))).allMatch(Files::exists);
+            assertThat(List.of(script("web.mjs"), script("notes.txt"))).noneMatch(Files::exists);
+        });
+    }
+
+    @Test
+    void aNodeThatCatchesUpGetsTheLatestVersionOfASharedHelper() throws Exception {
+        push("web", file("web.js", ""), file("lib/util.js", "older"));
+        push("api", file("api.js", ""), file("lib/util.js", "newer"));
+        running(kits -> {
+            kits.follow(state);
+
+            assertThat(next()).isEqualTo(Map.of("web", 1L, "api", 2L));
+            assertThat(script("lib/util.js")).hasContent("newer");
         });
     }
 

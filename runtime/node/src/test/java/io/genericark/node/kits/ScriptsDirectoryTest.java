@@ -56,12 +56,13 @@ class ScriptsDirectoryTest {
         write("web/restore", "x");
         write("web/cluster.key", "the key");
         write("secrets/db.js", "the password");
-        write("mail.js", "x");
+        write("mail.js", "import './secrets/db.js';");
         var careful = new ScriptsDirectory(root, root.resolve("web/cluster.key"), root.resolve("secrets"));
 
         assertThat(careful.read(root.resolve("web"), List.of()).stream().map(PushedFile::path))
                 .containsExactly("web/restore");
-        assertThat(careful.helpers(root.resolve("mail.js"), List.of())).containsExactly("mail.js");
+        assertThat(careful.helpers(root.resolve("mail.js"), List.of())).isEmpty();
+        assertThat(careful.allHelpers(root.resolve("mail.js"), List.of())).isEmpty();
         assertThatThrownBy(() -> careful.read(root.resolve("web"), List.of("web/cluster.key")))
                 .hasMessageContaining("cluster.key is or holds a secret, which stays on this node");
         var pushed = kit(scripts.read(root.resolve("web"), List.of()));
@@ -69,13 +70,13 @@ class ScriptsDirectoryTest {
     }
 
     @Test
-    void whatAKitMayImportGoesWithIt() throws IOException {
+    void forEarlierVersionsAllHelpersOfItsLanguageGoWithAKit() throws IOException {
         for (var path : List.of(
                 "web.mjs", "mail.js", "words.js", "lib/probe.mjs", "lib/probe.py", "echo/restore", "echo/tool.js")) {
             write(path, "x");
         }
         var kits = List.of(root.resolve("web.mjs"), root.resolve("mail.js"), root.resolve("echo"));
-        assertThat(scripts.helpers(root.resolve("web.mjs"), kits)).containsExactly("lib/probe.mjs", "words.js");
+        assertThat(scripts.allHelpers(root.resolve("web.mjs"), kits)).containsExactly("lib/probe.mjs", "words.js");
         assertThat(scripts.helpers(root.resolve("echo"), kits)).isEmpty();
     }
 

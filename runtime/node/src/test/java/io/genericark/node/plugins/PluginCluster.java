@@ -222,6 +222,7 @@ final class PluginCluster implements AutoCloseable {
                         "",
                         file.version().equals(INCOMPLETE) ? List.of(MISSING_CLASS) : List.of(),
                         List.of(),
+                        Optional.empty(),
                         Optional.empty());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -96,7 +96,7 @@ final class ClusterBackupCommand extends Subcommand implements Callable<Integer>
                 .map(kit -> new SavedKit(
                         kit.name(),
                         kit.version(),
-                        version(snapshot, snapshot.report().node(), kit.name()).hash(),
+                        version(snapshot, snapshot.report().node(), kit.name()).shownHash(),
                         kit.files()))
                 .toList();
         return new Backup(

@@ -291,7 +291,8 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
                 }
                 if (known == null) {
                     missing.add(node.id());
-                } else if (kit.hash().isEmpty() || !kit.hash().equals(known.hash())) {
+                } else if (kit.hash().isEmpty()
+                        || !List.of(known.hash(), known.ownHash()).contains(kit.hash())) {
                     differing.add(node.id());
                 }
             }

@@ -86,7 +86,7 @@ public final class KitCommand extends Subcommand {
             @Option(
                             names = "--with",
                             paramLabel = "PATH",
-                            description = "another file or directory to copy, in addition to what the kit may import;"
+                            description = "another file or directory to copy, in addition to what the kit imports;"
                                     + " relative to scripts/; may be repeated")
                     @Nullable
                     List<String> helpers,
@@ -102,6 +102,9 @@ public final class KitCommand extends Subcommand {
             @Mixin WaitOptions wait)
             throws InterruptedException {
         refuseArchive(KitCompatibility.baseName(name));
+        ark().node().kitsToUse(KitCompatibility.baseName(name)).kits().stream()
+                .filter(kit -> kit.name().equals(KitCompatibility.baseName(name)))
+                .forEach(kit -> new PushLint(ark()).check(kit.name(), Path.of(kit.source())));
         return submitter()
                 .push(
                         new PushKit(

@@ -5,6 +5,7 @@ import io.genericark.admin.AdminReply.KitRan;
 import io.genericark.admin.AdminRequest;
 import io.genericark.authoring.KitChoice;
 import io.genericark.authoring.TrialRun;
+import io.genericark.authoring.WatchedKit;
 import io.genericark.config.ArkConfig;
 import io.genericark.core.Message;
 import io.genericark.core.Tag;
@@ -13,6 +14,7 @@ import io.genericark.kitclient.TrialHost;
 import io.genericark.kitclient.protocol.AnswerText;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.process.FileAccess;
@@ -20,6 +22,7 @@ import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Format;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.LocalKits;
 import io.genericark.shell.command.common.LocalNode;
 import io.genericark.shell.command.common.Lookup;
@@ -140,6 +143,9 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
             description = "where runs keep their state for later runs; default: ~/.local/state/ark/kit-run")
     private Path state = Path.of(String.valueOf(System.getProperty("user.home")), ".local", "state", "ark", "kit-run");
 
+    @Option(names = "--watch", description = "run it again whenever you save a file of the kit, until Ctrl-C")
+    private boolean watch;
+
     @Mixin
     private LocalKits kits = new LocalKits();
 
@@ -150,7 +156,7 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
         var cluster = cluster(action);
         var resource = cluster.flatMap(snapshot -> resource(snapshot, place.kit()));
         if (resource.isPresent() && !action.changes() && parameters.isEmpty() && isOfNode(place, resource.get())) {
-            return onNode(resource.get(), action);
+            return watch ? watchOnNode(resource.get(), action) : onNode(resource.get(), action);
         }
         var config = LocalNode.exists(ark())
                 ? LocalNode.config(ark(), NodeConfigFile.of(ark(), null))
@@ -158,18 +164,68 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
         var target = target(place, cluster, resource);
         var printer = new Printer();
         try (var trial = TrialRun.open(trialPlace(place, config, target), place.kit(), printer::add)) {
-            printErr(
-                    "running {} of {} as {}, outside of the cluster",
-                    action.word(),
-                    trial.kit().source(),
-                    target.tag());
-            return inTrial(trial, target, action, printer);
-        } catch (TrialRun.Unusable e) {
-            throw LocalKits.missing(String.valueOf(e.getMessage()), "ark kit lint " + kit);
+            Run<TrialHost.Lost> run = () -> inTrial(trial, target, action, printer);
+            if (!watch) {
+                return run.once();
+            }
+            var source = trial.source();
+            if (source.isEmpty()) {
+                var _ = load(trial); // says why there is no such kit
+            }
+            trial.keepWarm();
+            return watch(source, run);
         } catch (TrialHost.Lost e) {
             throw Exit.FAILED.failure(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw Exit.FAILED.failure("cannot start a kit-host: {}", Message.of(e));
+        }
+    }
+
+    /** One run of the action, which returns the exit code. */
+    private interface Run<E extends Exception> {
+        int once() throws E, InterruptedException;
+    }
+
+    /** Repeats a run after each save. A run that fails is only reported, because the next save may repair it. */
+    private <E extends Exception> int watch(Optional<Path> source, Run<E> run) throws E, InterruptedException {
+        var script = source.filter(file -> !LocalKits.isArchive(file))
+                .orElseThrow(() -> Exit.USAGE.failure("--watch works only for script kits, and {} is none", kit));
+        var files = new WatchedKit(script);
+        while (!ark().console().out().checkError()) {
+            try {
+                var _ = run.once();
+            } catch (CommandFailure e) {
+                if (e.exit() == Exit.INTERRUPTED) {
+                    throw e;
+                }
+                printErr("ark: {}", e.message());
+            }
+            printErr("waiting for a change of {}; Ctrl-C ends this", script);
+            files.awaitSave();
+        }
+        return Exit.OK.code();
+    }
+
+    private int watchOnNode(Resource resource, KitAction action) throws InterruptedException {
+        var source = Optional.of(KitCheck.find(ark().node().kitsFor(resource.kit()), resource.kit()))
+                .filter(found -> found.name().indexOf(':') < 0)
+                .map(found -> Path.of(found.source()));
+        return this.<RuntimeException>watch(source, () -> {
+            for (var refused :
+                    ark().node().kitsReadAgain(KitChoice.bare(resource.kit())).refused()) {
+                if (source.map(Path::toString).equals(Optional.of(refused.source()))) {
+                    throw Exit.FAILED.failure("{}: {}", refused.source(), Message.unstructured(refused.reason()));
+                }
+            }
+            return onNode(resource, action);
+        });
+    }
+
+    private KitInfo load(TrialRun trial) throws TrialHost.Lost, InterruptedException {
+        try {
+            return trial.load();
+        } catch (TrialRun.Unusable e) {
+            throw LocalKits.missing(String.valueOf(e.getMessage()), "ark kit lint " + kit);
         }
     }
 
@@ -258,7 +314,10 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
      */
     private int inTrial(TrialRun trial, TrialRun.Target target, KitAction action, Printer printer)
             throws TrialHost.Lost, InterruptedException {
-        var name = trial.kit().descriptor().name();
+        var loaded = load(trial);
+        printErr("running {} of {} as {}, outside of the cluster", action.word(), loaded.source(), target.tag());
+        printer.open();
+        var name = loaded.descriptor().name();
         var cluster = action.changes() ? cluster(action) : Optional.<ClusterSnapshot>empty();
         cluster.flatMap(snapshot -> ClusterUse.objection(snapshot, name)).ifPresent(why -> {
             throw Exit.REFUSED.failure("{} was not run: {}", action.word(), why);
@@ -314,6 +373,12 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
                     finished.durationMillis(),
                     lines,
                     AnswerText.all(finished));
+        }
+
+        /** Begins with the lines of another run. */
+        synchronized void open() {
+            lines.clear();
+            isClosed = false;
         }
 
         synchronized void close() {
