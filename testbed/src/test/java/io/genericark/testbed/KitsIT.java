@@ -75,23 +75,24 @@ class KitsIT {
         Files.writeString(script(cluster, A, "nats.json"), "4222");
         var api = "import port from './nats.json' with { type: 'json' };\n" + actions;
         Files.writeString(script(cluster, A, "api.js"), api);
-        assertThat(node.ark("kit", "push", "pushgw")).contains("copied from node-a");
+        assertThat(node.ark("kit", "push", "pushgw", "--yes")).contains("copied from node-a");
 
         Files.writeString(util, "export const word = (;\n");
-        assertThat(node.ark("kit", "push", "api")).contains("copied from node-a");
+        assertThat(node.ark("kit", "push", "api", "--yes")).contains("copied from node-a");
         assertThat(script(cluster, B, "shared/util.js")).hasContent("export const word = 1;");
         assertThat(script(cluster, B, "nats.json")).hasContent("4222");
         eventually()
                 .untilAsserted(() -> assertThat(node.ark("kit", "show", "api"))
                         .doesNotContain("differs", "missing")
-                        .containsPattern("api( +\\w{4}\\.\\.){3}"));
-        assertThat(node.ark("kit", "push", "api", "--with", "shared"))
+                        .containsPattern("api( +0 \\w{4}\\.\\.){3}"));
+        assertThat(node.ark("kit", "push", "api", "--yes", "--with", "shared"))
                 .contains("nothing was pushed, because pushgw.js also uses shared/util.js");
 
         Files.writeString(script(cluster, A, "api.js"), api + "export const recover = (ctx) => ctx.spwan(['x']);\n");
-        assertThat(node.ark("kit", "push", "api")).contains("api.js:3: ctx has no spwan", "nothing was pushed");
+        assertThat(node.ark("kit", "push", "api", "--yes"))
+                .contains("api.js:3: ctx has no spwan", "nothing was pushed");
         Files.writeString(script(cluster, A, "api.js"), api + "export const recover = (ctx) => ctx.sleep(5);\n");
-        assertThat(node.ark("kit", "push", "api")).contains("means 5 milliseconds", "copied from node-a");
+        assertThat(node.ark("kit", "push", "api", "--yes")).contains("means 5 milliseconds", "copied from node-a");
     }
 
     @Test

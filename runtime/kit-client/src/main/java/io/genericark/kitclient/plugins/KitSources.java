@@ -59,11 +59,10 @@ public final class KitSources {
     /** The scripts among {@link #imported}, the kit's own first. */
     public List<ScriptSource> scripts() throws IOException {
         List<ScriptSource> scripts = new ArrayList<>();
-        for (Path file : imported()) {
-            if (isInLanguage(file)) {
-                scripts.add(file.equals(kit) ? 0 : scripts.size(), ScriptSource.read(file));
-            }
-        }
+        var _ = closure(source -> {
+            scripts.add(source);
+            return imported(source, Imports.of(source));
+        });
         return scripts;
     }
 
@@ -92,7 +91,11 @@ public final class KitSources {
 
     /** Whether {@link #all} has every helper in the kit's language, because the kit computes the name of one. */
     public boolean computesNames() throws IOException {
-        return scripts().stream().anyMatch(source -> computesNames(source, Imports.of(source)));
+        return computesNames(scripts());
+    }
+
+    static boolean computesNames(List<ScriptSource> scripts) {
+        return scripts.stream().anyMatch(source -> computesNames(source, Imports.of(source)));
     }
 
     private static boolean computesNames(ScriptSource source, Imports imports) {

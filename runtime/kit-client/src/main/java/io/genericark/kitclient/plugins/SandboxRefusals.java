@@ -86,10 +86,10 @@ public final class SandboxRefusals {
         if (Python.isSystemDeclaredIn(text) || Python.isSystemOnlyMentionedIn(text)) {
             return List.of();
         }
-        KitSources sources = new KitSources(kit);
-        boolean changesPath = sources.computesNames();
+        List<ScriptSource> scripts = new KitSources(kit).scripts();
+        boolean changesPath = KitSources.computesNames(scripts);
         List<Use> uses = new ArrayList<>();
-        for (ScriptSource script : sources.scripts()) {
+        for (ScriptSource script : scripts) {
             ScriptSource run = withoutUnusedBlocks(script);
             List<Use> found = new ArrayList<>(calls(run));
             for (Imports.Imported module : Imports.of(run).modules()) {

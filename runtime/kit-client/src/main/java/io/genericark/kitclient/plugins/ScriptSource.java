@@ -25,6 +25,9 @@ public record ScriptSource(Path file, String code, List<Literal> literals) {
     private static final Pattern JAVASCRIPT_STRING = Pattern.compile(
             STRING + "|`(?:[^`\\\\]|\\\\[\\s\\S])*+`|(?<=[(,=:!&|?] ?|return )/(?:[^/\\\\\\n]|\\\\.)++/");
 
+    /** JavaScript takes these for spaces, and text that was pasted from a web page has them. */
+    private static final Pattern OTHER_SPACE = Pattern.compile("[\\p{Zs}\\uFEFF]");
+
     // Only expressions without strings of their own are kept, because those would be taken for code.
     private static final Pattern PYTHON_FIELD = Pattern.compile("(?<!\\{)\\{[^{}'\"]*+}");
     private static final Pattern JAVASCRIPT_FIELD = Pattern.compile("(?<!\\\\)\\$\\{[^{}'\"]*+}");
@@ -64,7 +67,7 @@ public record ScriptSource(Path file, String code, List<Literal> literals) {
         SourceCode.Language language = language(file).orElseThrow();
         boolean isPython = language == SourceCode.Language.PYTHON;
         String statements = SourceCode.of(language, text).statements();
-        StringBuilder code = new StringBuilder(statements);
+        StringBuilder code = new StringBuilder(OTHER_SPACE.matcher(statements).replaceAll(" "));
         List<Literal> literals = new ArrayList<>();
         for (Matcher string = (isPython ? PYTHON_STRING : JAVASCRIPT_STRING).matcher(statements); string.find(); ) {
             int start = string.start() + 1;

@@ -51,7 +51,7 @@ public final class ScriptKits {
     private final ScriptLoader loader;
     private final Map<String, LoadedScript> loaded = new ConcurrentSkipListMap<>();
     private final Children children;
-    private final Python python;
+    private final ScriptWarnings warnings;
     private final Map<String, InstalledKit> executables = new ConcurrentHashMap<>();
     /** Does not change during a load, which an action must not wait for. */
     private volatile List<LoadedScript> published = List.of();
@@ -109,7 +109,7 @@ public final class ScriptKits {
         this.isWanted = isWanted;
         this.snapshots = new Snapshots(this.directory, work);
         this.children = children;
-        this.python = python;
+        this.warnings = new ScriptWarnings(python);
         this.loader = new ScriptLoader(this.directory, children, python);
     }
 
@@ -143,7 +143,7 @@ public final class ScriptKits {
 
     /** What the last load has found that may not do what its author meant. */
     public List<FileWarning> warnings() {
-        return ScriptWarnings.of(published, python);
+        return warnings.of(published);
     }
 
     boolean isRetryDue() {

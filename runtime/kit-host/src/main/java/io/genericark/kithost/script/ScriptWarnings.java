@@ -6,17 +6,20 @@ import io.genericark.kitclient.plugins.SandboxRefusals;
 import io.genericark.kitclient.protocol.FileWarning;
 import io.genericark.kitclient.protocol.IgnoredScript;
 import io.genericark.kitclient.protocol.Python;
+import io.genericark.kithost.files.OwnFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the entries of a scripts directory that load, but may not do what their author meant. Reads files. */
+/** Finds the entries of a scripts directory that load, but may not do what their author meant. Reads files; thread-safe. */
 final class ScriptWarnings {
 
     private static final Pattern OTHER_CHECK =
@@ -26,23 +29,41 @@ final class ScriptWarnings {
 
     private static final int NAMED_USES = 10;
 
-    private ScriptWarnings() {}
+    private final Python python;
 
-    static List<FileWarning> of(Collection<LoadedScript> entries, Python python) {
+    /** Reading a large kit takes most of a second, and every report of the kits has the warnings. */
+    private final Map<Sources, Optional<String>> sandboxWarnings = new HashMap<>();
+
+    private record Sources(String entry, OwnFiles files) {
+        static Sources of(LoadedScript script) {
+            return new Sources(script.source(), script.version().own());
+        }
+    }
+
+    ScriptWarnings(Python python) {
+        this.python = python;
+    }
+
+    synchronized List<FileWarning> of(Collection<LoadedScript> entries) {
+        sandboxWarnings.keySet().retainAll(entries.stream().map(Sources::of).toList());
         return entries.stream()
-                .flatMap(entry -> Stream.of(refusedBySandbox(entry, python), warning(entry, entries))
+                .flatMap(entry -> Stream.of(refusedBySandbox(entry), warning(entry, entries))
                         .flatMap(Optional::stream)
                         .map(text -> new FileWarning(entry.source(), text)))
                 .toList();
     }
 
-    private static Optional<String> refusedBySandbox(LoadedScript entry, Python python) {
-        if (entry.kit().isEmpty()
-                || !entry.source().endsWith(".py")
-                || entry.refusal().isPresent()
-                || !isSandboxed(python)) {
-            return Optional.empty();
-        }
+    private Optional<String> refusedBySandbox(LoadedScript entry) {
+        boolean isSandboxed = entry.kit().isPresent()
+                && entry.refusal().isEmpty()
+                && entry.source().endsWith(".py")
+                && (python == Python.GRAALPY || python.isGraalPy());
+        return isSandboxed
+                ? sandboxWarnings.computeIfAbsent(Sources.of(entry), _ -> refusedUses(entry))
+                : Optional.empty();
+    }
+
+    private static Optional<String> refusedUses(LoadedScript entry) {
         try {
             List<String> uses = SandboxRefusals.of(
                             entry.copy().resolve(Path.of(entry.source()).getFileName()))
@@ -59,10 +80,6 @@ final class ScriptWarnings {
         } catch (IOException gone) {
             return Optional.empty(); // the next scan reports that
         }
-    }
-
-    private static boolean isSandboxed(Python python) {
-        return python == Python.GRAALPY || python.isGraalPy();
     }
 
     private static Optional<String> warning(LoadedScript entry, Collection<LoadedScript> all) {

@@ -3,6 +3,7 @@ package io.genericark.kithost.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.kitclient.protocol.FileWarning;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kithost.child.Children;
@@ -87,6 +88,30 @@ class ScriptKitsTest {
         Files.writeString(scripts.resolve("nats.json"), "14222");
         assertThat(ownHashes()).hasSize(2).startsWith(before.getFirst()).doesNotContain(before.getLast());
         assertThat(kits.warnings()).noneMatch(warning -> warning.file().endsWith("nats.json"));
+    }
+
+    @Test
+    void theFirstLoadNamesWhatTheSandboxWillRefuseLater() throws IOException {
+        Children children = new Children(root.resolve("output"), new ProcessMarker("ARK_RUN", root.toString()));
+        kits = new ScriptKits(scripts, children, Python.GRAALPY, root.resolve("copies"), _ -> true);
+        Files.writeString(
+                Files.createDirectory(scripts.resolve("lib")).resolve("stop.py"), "def stop():\n    import socket\n");
+        Files.writeString(scripts.resolve("shop.py"), """
+                def restore(ctx): pass
+                def quick_check(ctx): return True
+                def remove(ctx):
+                    import subprocess, lib.stop
+                """);
+
+        await().atMost(Duration.ofMinutes(5)).until(() -> {
+            load(); // on a busy machine, starting Python may take several attempts
+            return !hashes.isEmpty();
+        });
+
+        assertThat(kits.warnings())
+                .map(FileWarning::text)
+                .containsExactly("uses what the sandbox refuses: subprocess (shop.py:4), socket (lib/stop.py:2)."
+                        + " Next: add 'python': 'system' to kit");
     }
 
     private List<String> ownHashes() {

@@ -7,6 +7,7 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.RefusedFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,7 +74,10 @@ public record PushContents(ScriptsDirectory scripts, FromHost.Ready ready) {
             // a helper next to the kits may not load by itself, although the kit that imports it does
             var isHelper = own.contains(name)
                     && ready.kits().stream().noneMatch(known -> known.source().equals(other.toString()));
-            if (other.equals(source) || isHelper || ScriptSource.language(other).isEmpty()) {
+            if (other.equals(source)
+                    || isHelper
+                    || ScriptSource.language(other).isEmpty()
+                    || !Files.isReadable(other)) {
                 continue;
             }
             var theirs = new TreeSet<>(scripts.helpers(other, kits));
