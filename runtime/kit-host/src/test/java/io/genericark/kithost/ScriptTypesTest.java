@@ -34,8 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ScriptTypesTest {
 
     private static final Path SCRIPTS = SampleKits.DIRECTORY;
-    private static final Pattern TYPESCRIPT_MEMBER = Pattern.compile("(?m)^    (?:readonly )?(\\w+)[(:<]");
-    private static final Pattern PYTHON_MEMBER = Pattern.compile("(?m)^    (?:def )?(\\w+)[(:]");
+    private static final KitTypes TYPES = new KitTypes(SCRIPTS.resolve("types"));
     private static final Pattern DOCUMENTED = Pattern.compile("`(\\w+)[^`]*`");
 
     @TempDir
@@ -65,16 +64,6 @@ class ScriptTypesTest {
         return String.valueOf(result.group(1));
     }
 
-    private static Set<String> members(String file, String beginning, String end, Pattern member) throws IOException {
-        String text = Files.readString(SCRIPTS.resolve("types").resolve(file));
-        String block = text.substring(text.indexOf(beginning) + beginning.length());
-        int length = block.indexOf(end);
-        return member.matcher(length < 0 ? block : block.substring(0, length))
-                .results()
-                .map(ScriptTypesTest::name)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
     private String answer(String file, String source) throws IOException {
         new ScriptFiles(directory).file(file, source);
         try (HostUnderTest host = new HostUnderTest(directory)) {
@@ -91,7 +80,7 @@ class ScriptTypesTest {
                 """);
 
         assertThat(new TreeSet<>(List.of(given.split(" "))))
-                .isEqualTo(members("ark.d.ts", "interface Context {", "\n  }", TYPESCRIPT_MEMBER))
+                .isEqualTo(TYPES.members(Path.of("names.mjs"), "Context"))
                 .isEqualTo(documented);
     }
 
@@ -104,7 +93,7 @@ class ScriptTypesTest {
                 """);
 
         assertThat(new TreeSet<>(List.of(given.split(" "))))
-                .isEqualTo(members("ark.pyi", "class Context:", "\n\n\nclass", PYTHON_MEMBER))
+                .isEqualTo(TYPES.members(Path.of("names.py"), "Context"))
                 .isEqualTo(new TreeSet<>(column(2)));
         assertThat(new TreeSet<>(column(2)))
                 .isEqualTo(
@@ -206,7 +195,7 @@ class ScriptTypesTest {
         Path kit = template.write(
                         new KitTemplate.Names(name, "", "", new ApiRepository(directory)), directory.resolve("scripts"))
                 .getFirst();
-        assertThat(new KitTypes(SCRIPTS.resolve("types")).addTo(kit)).isPresent();
+        assertThat(TYPES.addTo(kit)).isPresent();
         return kit;
     }
 

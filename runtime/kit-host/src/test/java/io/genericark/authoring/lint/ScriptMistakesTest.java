@@ -39,10 +39,10 @@ class ScriptMistakesTest {
             js | function restore(ctx) { ctx.log.info('ctx.spwan()'); } // ctx.spwan() |
             py | def restore(ctx):¶    if hasattr(ctx, 'later'): ctx.later() |
             py | def f():¶    ctx = make()¶    return ctx.wrap_socket(s) |
-            py | def f(ctx): ctx.http(url, timeout=5)                    | 1 WARNING timeout=5 means 5 milliseconds. Next: for 5 seconds, write 5000
-            js | const f = (ctx) => ctx.exec(['a', g()], {¶ timeout: 30 }) | 2 WARNING timeout: 30 means 30 milliseconds. Next: for 30 seconds, write 30000
+            py | def f(ctx): ctx.http(url, timeout=5)                    | 1 WARNING timeout=5 means 5 milliseconds. Next: for 5 seconds, write '5s'
+            js | const f = (ctx) => ctx.exec(['a', g()], {¶ timeout: 30 }) | 2 WARNING timeout: 30 means 30 milliseconds. Next: for 30 seconds, write '30s'
             py | def f(ctx): ctx.sleep(0.5)                              | 1 WARNING 0.5 in ctx.sleep means 0.5 milliseconds. Next: for 0.5 seconds, write 500
-            py | def f(ctx): ctx.tcp_connect(host(a, b), 80, 1)          | 1 WARNING 1 in ctx.tcp_connect means 1 millisecond. Next: for 1 second, write 1000
+            py | def f(ctx): ctx.tcp_connect(host(a, b), 80, 1)          | 1 WARNING 1 in ctx.tcp_connect means 1 millisecond. Next: for 1 second, write '1s'
             py | def f(ctx): ctx.wait_until(lambda: get(url, timeout=2), timeout=5 * 1000, interval=50) |
             py | async def f(ctx): ctx.http(url, timeout='5s'); ctx.sleep(timedelta(seconds=2)) |
             """)

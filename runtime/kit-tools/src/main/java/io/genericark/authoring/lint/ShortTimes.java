@@ -53,7 +53,7 @@ final class ShortTimes {
                 script.line(position),
                 written + " means " + number + " millisecond" + plural,
                 "for " + number + " second" + plural + ", write "
-                        + millis.movePointRight(3).toPlainString());
+                        + (number.contains(".") ? millis.movePointRight(3).toPlainString() : "'" + number + "s'"));
     }
 
     /** The arguments that begin here, with spaces for those of inner calls and for lists: other functions may take seconds. */
