@@ -1,7 +1,7 @@
 package io.genericark.authoring;
 
-import io.genericark.kitclient.plugins.KitSources;
-import io.genericark.kitclient.plugins.ScriptSource;
+import io.genericark.kitclient.scripts.KitSources;
+import io.genericark.kitclient.scripts.ScriptSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /**
  * Finds the helpers of a shipped Python kit without running it. Knows the forms that those kits use: {@code import a.b} and
  * {@code from a import b, c}, each on one line. Every start of a kit-host reads all shipped kits, and this is quicker than
- * {@link KitSources}. Blocks while files are read.
+ * {@code KitSources}. Blocks while files are read.
  */
 public final class PythonImports {
     private static final Pattern IMPORT = Pattern.compile("(?m)^ *(?:from ([\\w.]+) )?import ([\\w., ]+)");

@@ -2,10 +2,10 @@ package io.genericark.kithost.script;
 
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.plugins.ContentHash;
-import io.genericark.kitclient.plugins.KitSources;
 import io.genericark.kitclient.plugins.PythonImports;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Python;
+import io.genericark.kitclient.scripts.KitSources;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
 import io.genericark.kithost.files.OwnFiles;

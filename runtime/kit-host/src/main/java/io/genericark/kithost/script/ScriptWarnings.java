@@ -2,10 +2,10 @@ package io.genericark.kithost.script;
 
 import io.genericark.api.Ability;
 import io.genericark.api.RecoveryKit;
-import io.genericark.kitclient.plugins.SandboxRefusals;
 import io.genericark.kitclient.protocol.FileWarning;
 import io.genericark.kitclient.protocol.IgnoredScript;
 import io.genericark.kitclient.protocol.Python;
+import io.genericark.kitclient.scripts.SandboxRefusals;
 import io.genericark.kithost.files.OwnFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.genericark.kithost.script;
 
 import io.genericark.kitclient.plugins.ContentHash;
-import io.genericark.kitclient.plugins.KitSources;
+import io.genericark.kitclient.scripts.KitSources;
 import io.genericark.kithost.files.Snapshots;
 import io.genericark.process.FileAccess;
 import io.genericark.process.Platform;

@@ -2,9 +2,9 @@ package io.genericark.authoring.lint;
 
 import io.genericark.authoring.KitTypes;
 import io.genericark.core.Severity;
-import io.genericark.kitclient.plugins.KitSources;
-import io.genericark.kitclient.plugins.ScriptSource;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.scripts.KitSources;
+import io.genericark.kitclient.scripts.ScriptSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

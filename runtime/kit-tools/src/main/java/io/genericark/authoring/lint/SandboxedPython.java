@@ -1,7 +1,7 @@
 package io.genericark.authoring.lint;
 
-import io.genericark.kitclient.plugins.SandboxRefusals;
 import io.genericark.kitclient.protocol.Python;
+import io.genericark.kitclient.scripts.SandboxRefusals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

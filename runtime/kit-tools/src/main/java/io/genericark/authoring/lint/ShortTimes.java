@@ -1,6 +1,6 @@
 package io.genericark.authoring.lint;
 
-import io.genericark.kitclient.plugins.ScriptSource;
+import io.genericark.kitclient.scripts.ScriptSource;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

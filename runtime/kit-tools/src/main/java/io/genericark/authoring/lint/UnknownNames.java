@@ -1,8 +1,8 @@
 package io.genericark.authoring.lint;
 
 import io.genericark.authoring.KitTypes;
-import io.genericark.kitclient.plugins.ScriptSource;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.scripts.ScriptSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,7 +122,7 @@ final class UnknownNames {
                 "(?:\\btypeof +|\\bif *\\( *|!)[\\w.]+\\." + word + "(?!\\s*\\()|\\." + word + "\\s*(?:&&|\\|\\||\\?)";
         return Pattern.compile(asMember + "|" + tested).matcher(script.code()).find()
                 || script.literals().stream()
-                        .anyMatch(literal -> literal.text().equals(name)
+                        .anyMatch(literal -> literal.content().equals(name)
                                 && script.code().matches("(?s).*(?:\\b(?:has|get|set)attr\\(|\\bhasOwn|['\"] +in ).*"));
     }
 

@@ -2,10 +2,10 @@ package io.genericark.node.kits;
 
 import io.genericark.core.Message;
 import io.genericark.core.kit.PushedFile;
-import io.genericark.kitclient.plugins.ScriptSource;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.RefusedFile;
+import io.genericark.kitclient.scripts.ScriptSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,4 +1,4 @@
-package io.genericark.kitclient.plugins;
+package io.genericark.kitclient.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

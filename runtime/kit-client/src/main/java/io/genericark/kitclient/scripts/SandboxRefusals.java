@@ -1,4 +1,4 @@
-package io.genericark.kitclient.plugins;
+package io.genericark.kitclient.scripts;
 
 import io.genericark.kitclient.protocol.Python;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.genericark.kitclient.plugins;
+package io.genericark.kitclient.scripts;
 
 import java.io.File;
 import java.io.IOException;
@@ -101,8 +101,8 @@ public final class KitSources {
     private static boolean computesNames(ScriptSource source, Imports imports) {
         return imports.isComputed()
                 || source.literals().stream()
-                        .anyMatch(
-                                literal -> COMPUTED_NAME.matcher(literal.text()).find());
+                        .anyMatch(literal ->
+                                COMPUTED_NAME.matcher(literal.content()).find());
     }
 
     private SortedSet<Path> closure(Function<ScriptSource, Collection<Path>> needs) throws IOException {
@@ -184,7 +184,7 @@ public final class KitSources {
                 imports.modules().stream().map(Imports.Imported::position).collect(Collectors.toSet());
         Set<String> words = source.literals().stream()
                 .filter(literal -> !modules.contains(literal.position()))
-                .flatMap(literal -> Arrays.stream(BETWEEN_NAMES.split(literal.text(), -1)))
+                .flatMap(literal -> Arrays.stream(BETWEEN_NAMES.split(literal.content(), -1)))
                 .collect(Collectors.toSet());
         boolean computes = computesNames(source, imports);
         boolean readsData = source.isPython() && source.code().contains("__file__");

@@ -1,4 +1,4 @@
-package io.genericark.kitclient.plugins;
+package io.genericark.kitclient.scripts;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ record Imports(List<Imported> modules, boolean isComputed) {
                 .collect(Collectors.toSet());
         List<Imported> modules = source.literals().stream()
                 .filter(literal -> positions.contains(literal.position()))
-                .map(literal -> new Imported(literal.text(), literal.position()))
+                .map(literal -> new Imported(literal.content(), literal.position()))
                 .toList();
         return new Imports(
                 modules,

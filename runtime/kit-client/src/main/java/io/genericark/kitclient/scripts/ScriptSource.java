@@ -1,4 +1,4 @@
-package io.genericark.kitclient.plugins;
+package io.genericark.kitclient.scripts;
 
 import io.genericark.text.SourceCode;
 import io.genericark.text.TextFile;
@@ -37,7 +37,7 @@ public record ScriptSource(Path file, String code, List<Literal> literals) {
      *
      * @param position of its first quote in the code
      */
-    public record Literal(int position, String text) {}
+    public record Literal(int position, String content) {}
 
     public ScriptSource {
         literals = List.copyOf(literals);
