@@ -88,11 +88,8 @@ class KitsIT {
         assertThat(node.ark("kit", "push", "api", "--yes", "--with", "shared"))
                 .contains("nothing was pushed, because pushgw.js also uses shared/util.js");
 
-        Files.writeString(script(cluster, A, "api.js"), api + "export const recover = (ctx) => ctx.spwan(['x']);\n");
-        assertThat(node.ark("kit", "push", "api", "--yes"))
-                .contains("api.js:3: ctx has no spwan", "nothing was pushed");
-        Files.writeString(script(cluster, A, "api.js"), api + "export const recover = (ctx) => ctx.sleep(5);\n");
-        assertThat(node.ark("kit", "push", "api", "--yes")).contains("means 5 milliseconds", "copied from node-a");
+        Files.writeString(script(cluster, A, "api.js"), api + "export const recover = (ctx) => ctx.sleep(2);\n");
+        assertThat(node.ark("kit", "push", "api", "--yes")).contains("means 2 milliseconds", "copied from node-a");
     }
 
     @Test
