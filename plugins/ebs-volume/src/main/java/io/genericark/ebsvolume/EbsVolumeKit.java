@@ -68,6 +68,7 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
         this.detachments = new DetachmentClock(nanos);
     }
 
+    /** Declares no type. A failed remove must block the move, unlike that of an external kit, and a managed kit needs a release step. */
     @Override
     public Set<Ability> abilities() {
         var all = EnumSet.of(Ability.EXCLUSIVE_DISK, Ability.LINUX_ONLY);

@@ -77,7 +77,7 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, ReplicaWatche
     /** Declares that the resource needs ark, because its port closes with the kit-host. */
     @Override
     public Set<Ability> abilities() {
-        return Ability.of(this, Ability.NEEDS_ARK, Ability.ADDRESS);
+        return Ability.of(this, Ability.EXTERNAL, Ability.NEEDS_ARK, Ability.ADDRESS);
     }
 
     @Override

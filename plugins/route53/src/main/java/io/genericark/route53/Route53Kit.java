@@ -91,7 +91,7 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
 
     @Override
     public Set<Ability> abilities() {
-        return Ability.of(this, Ability.ADDRESS);
+        return Ability.of(this, Ability.EXTERNAL, Ability.ADDRESS);
     }
 
     @Override
