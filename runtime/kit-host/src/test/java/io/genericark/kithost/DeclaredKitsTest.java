@@ -225,6 +225,32 @@ class DeclaredKitsTest {
     }
 
     @Test
+    void theSignalThatItsRemoveHasSentIsNotRepeated() {
+        files.file(kit + ".js", """
+                export const kit = { type: 'daemon' };
+                export const restore = (ctx) => ctx.spawn(['sh', '-c', 'trap "echo got TERM" TERM; while :; do sleep 0.1; done']);
+                export const remove = (ctx) => ctx.processes({ tag: ctx.tag, name: 'sh' }).forEach(({ pid }) => ctx.kill(pid));
+                """);
+        succeed(RESTORE);
+
+        removeWithin(8_000);
+
+        assertThat(host.lastLinesOf(kit).lines()).containsOnlyOnce("got TERM");
+    }
+
+    @Test
+    void whatOutlivesTheFailedRemoveOfAManagedKitMayStillSave() {
+        daemon("./server &", SERVER);
+        describe("type = managed");
+        files.executable(draft(), "remove", "exit 1");
+        succeed(RESTORE);
+
+        assertThat(removeWithin(8_000).outcome()).isEqualTo(Outcome.BROKEN);
+
+        assertThat(file("saved")).exists();
+    }
+
+    @Test
     void aSecondRestoreLeavesAHealthyDaemonAlone() throws IOException {
         daemon("./server &", SERVER);
         succeed(RESTORE);

@@ -4,6 +4,7 @@ import io.genericark.api.ActionTimeouts;
 import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.kitclient.protocol.PeerNode;
 import io.genericark.kitclient.secrets.Masking;
+import io.genericark.process.Signals;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,9 @@ public interface HostContext extends MarkedContext {
 
     /** Notes that a check fails because the service is not there at all, unlike one that runs and is sick. */
     void foundNoService();
+
+    /** Notes that the kit has sent a signal, so that ark does not send the same one again. */
+    void signalled(long pid, Signals.Signal signal);
 
     /** Notes that a restore, recover or remove has returned a failure instead of throwing it. The kit's check then decides. */
     void reportFailure(String reason);

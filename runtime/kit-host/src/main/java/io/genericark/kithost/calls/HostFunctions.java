@@ -90,7 +90,7 @@ public final class HostFunctions {
         needing(Need.EXEC, "spawn", changing("spawn", programs::spawn));
         ProcessCalls seen = new ProcessCalls();
         needing(Need.PROCESSES, "processes", seen::find);
-        needing(Need.PROCESSES, "kill", changing("kill", seen::kill));
+        needing(Need.PROCESSES, "kill", changing("kill", arguments -> seen.kill(arguments, ctx)));
         FileCalls files = new FileCalls(ctx);
         needing(Need.FILES, "readFile", files::read);
         needing(Need.FILES, "exists", files::exists);

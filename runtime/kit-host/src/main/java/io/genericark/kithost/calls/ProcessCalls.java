@@ -1,5 +1,6 @@
 package io.genericark.kithost.calls;
 
+import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.process.MarkedProcesses;
@@ -86,7 +87,7 @@ final class ProcessCalls {
     }
 
     /** Returns true when the signal was sent, false when there is no such process. */
-    Object kill(JsonNode arguments) throws KitException {
+    Object kill(JsonNode arguments, KitContext ctx) throws KitException {
         long pid = arguments.path("pid").asLong(0);
         Signals.Signal signal = signal(Arguments.text(arguments, "signal", "TERM"));
         if (pid <= 1 || pid > Integer.MAX_VALUE) {
@@ -99,7 +100,12 @@ final class ProcessCalls {
             return false; // a zombie would accept the signal
         }
         return switch (Signals.process(pid, signal)) {
-            case SENT -> true;
+            case SENT -> {
+                if (ctx instanceof HostContext host) {
+                    host.signalled(pid, signal);
+                }
+                yield true;
+            }
             case NOBODY -> false;
             case NOT_PERMITTED ->
                 throw refused(Long.toString(pid), "it belongs to another user, and this node does not run as root");

@@ -28,6 +28,7 @@ import io.genericark.kithost.supervision.Supervision;
 import io.genericark.process.Account;
 import io.genericark.process.Boottime;
 import io.genericark.process.ProcessMarker;
+import io.genericark.process.Signals;
 import io.genericark.release.ReleaseFiles;
 import io.genericark.release.ReleaseSteps;
 import java.io.IOException;
@@ -100,7 +101,9 @@ final class ActionContext implements HostContext {
     /** The context for another action within this one, with its own timeout and processes. */
     ActionContext forStep(KitAction step, Duration timeout) {
         String id = hostId + (step == KitAction.QUICK_CHECK ? ".check" : "." + step.word());
-        return new ActionContext(request.asStep(step, timeout.toMillis()), settings, id, rights, resources, out);
+        var context = new ActionContext(request.asStep(step, timeout.toMillis()), settings, id, rights, resources, out);
+        context.supervision = supervision;
+        return context;
     }
 
     void superviseBy(Supervision next) {
@@ -443,6 +446,14 @@ final class ActionContext implements HostContext {
         Supervision current = supervision;
         if (isStart() && current != null) {
             current.leftProcess(outputFiles);
+        }
+    }
+
+    @Override
+    public void signalled(long pid, Signals.Signal signal) {
+        Supervision current = supervision;
+        if (request.action() == KitAction.REMOVE && current != null) {
+            current.signalled(pid, signal);
         }
     }
 

@@ -11,6 +11,7 @@ import io.genericark.kithost.supervision.ProcessStop.Asked;
 import io.genericark.process.Account;
 import io.genericark.process.Boottime;
 import io.genericark.process.ProcessTable;
+import io.genericark.process.Signals;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -229,6 +230,11 @@ final class DaemonSupervision extends DeclaredSupervision {
     @Override
     public void leftProcess(List<Path> outputFiles) {
         outputFiles.forEach(logFiles::add);
+    }
+
+    @Override
+    public void signalled(long pid, Signals.Signal signal) {
+        resource.stop(declaration.stopSignal()).sentByTheKit(pid, signal);
     }
 
     @Override

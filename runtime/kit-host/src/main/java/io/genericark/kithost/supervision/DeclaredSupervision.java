@@ -33,6 +33,11 @@ abstract class DeclaredSupervision implements Supervision {
 
     abstract Reply check(KitCalls calls);
 
+    /** What is left to do when no other version of the kit will be tried. */
+    Reply afterLastVersion(KitCalls calls, Reply reply) throws InterruptedException {
+        return reply;
+    }
+
     /** Whether the end of the processes is the end of the service. */
     abstract Processes processes();
 
@@ -60,7 +65,8 @@ abstract class DeclaredSupervision implements Supervision {
     }
 
     @Override
-    public final Result finish(Reply reply) {
+    public final Result finish(Reply last) throws InterruptedException {
+        Reply reply = called == null ? last : afterLastVersion(called, last);
         return new Result(
                 reply,
                 Optional.ofNullable(called)

@@ -3,6 +3,7 @@ package io.genericark.kithost.supervision;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.supervision.ProcessStop.Asked;
 import io.genericark.process.Boottime;
 import java.time.Duration;
@@ -14,6 +15,8 @@ final class DelegatingSupervision extends DeclaredSupervision {
     private static final long HELPER_MILLIS = 5_000;
 
     private static final long PAUSE_MILLIS = 20;
+
+    private boolean hasRemoveFailed;
 
     DelegatingSupervision(DeclaredResource resource, Declaration declaration) {
         super(resource, declaration);
@@ -55,7 +58,6 @@ final class DelegatingSupervision extends DeclaredSupervision {
         return false;
     }
 
-    /** After a remove that has failed, the core has the guard end the resource. */
     @Override
     Reply stop(KitCalls calls) throws InterruptedException {
         long since = Boottime.nanos();
@@ -65,7 +67,17 @@ final class DelegatingSupervision extends DeclaredSupervision {
             return endProcesses(calls, since, timeout, Asked.NOBODY);
         }
         Reply reply = calls.call(action);
+        hasRemoveFailed = !reply.isOk();
         return reply.isOk() ? endProcesses(calls, since, timeout, Asked.THE_KIT) : reply;
+    }
+
+    /** After a remove that has failed, the guard kills what is left. So the processes first get their signal and the time to save. */
+    @Override
+    Reply afterLastVersion(KitCalls calls, Reply reply) throws InterruptedException {
+        if (hasRemoveFailed && reply.outcome() != Outcome.TIMED_OUT && reply.outcome() != Outcome.CANCELLED) {
+            var _ = endProcesses(calls, Boottime.nanos(), calls.context().timeLeft(), Asked.THE_KIT);
+        }
+        return reply;
     }
 
     @Override

@@ -46,6 +46,12 @@ final class ProcessStop {
         }
     }
 
+    void sentByTheKit(long pid, Signals.Signal sent) {
+        if (sent == signal) {
+            order.skip(pid);
+        }
+    }
+
     /** Who has asked the service to stop before the signal. */
     enum Asked {
         NOBODY,

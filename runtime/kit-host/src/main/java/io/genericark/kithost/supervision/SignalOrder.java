@@ -42,6 +42,11 @@ final class SignalOrder {
     /** Those that the end of their parent leaves without a reason to wait. */
     private final Set<Long> forgettable = new HashSet<>();
 
+    /** The process has had the signal already. */
+    void skip(long pid) {
+        signalled.add(pid);
+    }
+
     /** Returns the processes that get the signal now, parents first. */
     List<Long> next(List<Member> running, Phase phase) {
         if (phase == Phase.FIRST) {

@@ -4,6 +4,7 @@ import io.genericark.api.KitException;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation;
+import io.genericark.process.Signals;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,9 @@ public interface Supervision {
 
     /** A start has left a process, which writes to these files. Any thread. */
     default void leftProcess(List<Path> outputFiles) {}
+
+    /** The kit's remove has sent a signal. Called by the thread of that remove, while the action waits for it. */
+    default void signalled(long pid, Signals.Signal signal) {}
 
     /** See {@link io.genericark.kitclient.protocol.MarkedContext#tryFollowing}. Any thread. */
     default boolean tryFollowing(List<Path> outputFiles) {
