@@ -18,7 +18,6 @@ import io.genericark.kithost.files.Snapshots;
 import io.genericark.process.Boottime;
 import io.genericark.process.FileAccess;
 import io.genericark.process.Platform;
-import io.genericark.process.Signals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,8 +37,12 @@ import org.slf4j.LoggerFactory;
 final class ActionWarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(ActionWarmUp.class);
     private static final String KIT = "empty";
+    private static final String DAEMON = "empty-daemon";
     /** The tag for warm-ups. No resource can have it, so its remove ends no process of a service. */
     private static final String TAG = "(warm-up)";
+
+    /** The daemon's stop also links the first signal, for which a remove that cancels a check would wait. Windows has none. */
+    private static final List<String> KITS = Platform.isWindows() ? List.of(KIT) : List.of(KIT, DAEMON);
 
     private static final List<KitAction> ACTIONS = List.of(KitAction.RESTORE, KitAction.QUICK_CHECK, KitAction.REMOVE);
 
@@ -59,9 +63,11 @@ final class ActionWarmUp {
         Snapshots.delete(directory);
         try {
             HostSettings settings = within(directory, real);
-            writeKit(settings.scripts().own().resolve(KIT));
-            if (!Platform.isWindows()) { // a remove that cancels a check would wait while the first signal is linked
-                var _ = Signals.mayReach(ProcessHandle.current().pid());
+            writeKit(settings.scripts().own().resolve(KIT), SCRIPTS.keySet());
+            if (KITS.contains(DAEMON)) {
+                Path daemon = settings.scripts().own().resolve(DAEMON);
+                writeKit(daemon, Set.of("restore", "quickCheck"));
+                Files.writeString(daemon.resolve("kit.conf"), "type = daemon\n");
             }
             return actions(settings, hostId + ".warm-up");
         } finally {
@@ -84,9 +90,9 @@ final class ActionWarmUp {
                 real.python());
     }
 
-    private static void writeKit(Path kit) throws IOException {
+    private static void writeKit(Path kit, Set<String> scripts) throws IOException {
         Files.createDirectories(kit);
-        for (String name : SCRIPTS.keySet()) {
+        for (String name : scripts) {
             Path script = Platform.isWindows()
                     ? Files.writeString(kit.resolve(name + ".cmd"), "@exit /b 0\r\n")
                     : Files.writeString(kit.resolve(name), "#!/bin/sh\n" + SCRIPTS.get(name) + "\n");
@@ -94,7 +100,7 @@ final class ActionWarmUp {
         }
     }
 
-    /** Runs the actions of the kit in the scripts of these settings, and logs those that fail. */
+    /** Runs the actions of the kits in the scripts of these settings, and logs those that fail. */
     static List<FromHost.Finished> actions(HostSettings settings, String hostId) {
         Catalogue catalogue =
                 Catalogue.of(settings, new Children(settings.work().resolve("output"), MarkedContext.hostMark(hostId)));
@@ -106,21 +112,23 @@ final class ActionWarmUp {
         var ownership = new Ownership(
                 Optional.of(settings.node()), Optional.of(TAG), Optional.empty(), Ownership.Cause.SWITCHOVER);
         var facts = new ClusterFacts(ownership, Optional.empty(), Optional.empty());
-        for (KitAction action : ACTIONS) {
-            var request = new ActionRequest(
-                    answers.size(), TAG, id, KIT, action, Map.of(), 1, 1, LONGEST.toMillis(), 0, 0, facts);
-            var received = (ToHost.Start) Wire.toHost(Wire.line(new ToHost.Start(request)));
-            var answer =
-                    new ActionRun(received.request(), settings, hostId, rights, tracked, Wire::line).perform(catalogue);
-            answers.add((FromHost.Finished) Wire.fromHost(Wire.line(answer)));
-            if (answer.outcome() != Outcome.OK && answer.outcome() != Outcome.HEALTHY) {
-                LOG.warn(
-                        "the warm-up of {} has failed, so the first takeover may be slower: {}",
-                        action.word(),
-                        answer.reason());
+        for (String kit : KITS) {
+            for (KitAction action : ACTIONS) {
+                var request = new ActionRequest(
+                        answers.size(), TAG, id, kit, action, Map.of(), 1, 1, LONGEST.toMillis(), 0, 0, facts);
+                var received = (ToHost.Start) Wire.toHost(Wire.line(new ToHost.Start(request)));
+                var answer = new ActionRun(received.request(), settings, hostId, rights, tracked, Wire::line)
+                        .perform(catalogue);
+                answers.add((FromHost.Finished) Wire.fromHost(Wire.line(answer)));
+                if (answer.outcome() != Outcome.OK && answer.outcome() != Outcome.HEALTHY) {
+                    LOG.warn(
+                            "the warm-up of {} has failed, so the first takeover may be slower: {}",
+                            action.word(),
+                            answer.reason());
+                }
             }
+            tracked.discard(TAG);
         }
-        tracked.discard(TAG);
         return answers;
     }
 }

@@ -37,7 +37,7 @@ class ActionWarmUpTest {
     void everyActionSucceedsAndNoFileIsLeft(@TempDir Path directory) throws IOException {
         assertThat(ActionWarmUp.run(new HostParts(directory).settings(), HostParts.HOST_ID))
                 .map(FromHost.Finished::outcome)
-                .containsExactly(Outcome.OK, Outcome.HEALTHY, Outcome.OK);
+                .containsExactly(Outcome.OK, Outcome.HEALTHY, Outcome.OK, Outcome.OK, Outcome.HEALTHY, Outcome.OK);
 
         assertThat(log.list).isEmpty();
         try (var files = Files.walk(directory)) {
