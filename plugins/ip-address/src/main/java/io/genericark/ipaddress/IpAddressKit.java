@@ -8,6 +8,7 @@ import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.api.LetGoStep;
 import io.genericark.api.Plannable;
 import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
@@ -15,13 +16,16 @@ import io.genericark.api.Warmable;
 import io.genericark.ipaddress.Decision.Presence;
 import io.genericark.ipaddress.IpChange.TakeOff;
 import io.genericark.ipaddress.IpSettings.Mode;
+import io.genericark.process.FileAccess;
 import io.genericark.process.NetworkAdapters;
+import io.genericark.process.Platform;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.pf4j.Extension;
 
 /**
@@ -51,6 +55,9 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     private final IpRoute2 background;
     private final LostHolders lostHolders;
 
+    /** The tags of the resources with mode=real that are in service here. The address itself is there either way. */
+    private final Set<String> realInService = ConcurrentHashMap.newKeySet();
+
     /** The constructor that the runtime calls. */
     public IpAddressKit() {
         this(Commands.ofThisMachine(), NetworkAdapters.ofMachine());
@@ -74,7 +81,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
 
     @Override
     public Set<Ability> abilities() {
-        return Ability.of(this, Ability.ADDRESS, Ability.CHECK_AFTER_REMOVE);
+        return Ability.of(this, Ability.MANAGED, Ability.ADDRESS, Ability.CHECK_AFTER_REMOVE);
     }
 
     /** Reads the state once, so that everything is loaded for later actions. Errors are left to these. */
@@ -109,6 +116,14 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
                             now.reason(),
                             ""));
         }
+        noteRealInService(ctx);
+    }
+
+    /** A managed resource has a release step, and that of the node's own address must leave it alone. */
+    private void noteRealInService(KitContext ctx) {
+        String shell = FileAccess.CURRENT.rootDirectory().resolve("cmd.exe").toString();
+        ctx.letGo(Platform.isWindows() ? LetGoStep.of(shell, "/c", "exit", "0") : LetGoStep.of("/bin/sh", "-c", ":"));
+        realInService.add(ctx.tag());
     }
 
     /**
@@ -132,6 +147,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     public void remove(KitContext ctx) throws KitException {
         IpSettings wanted = IpSettings.of(ctx.parameters());
         if (wanted.mode() == Mode.REAL) {
+            realInService.remove(ctx.tag());
             ctx.log().info("not removed: it is this node's own address");
             return;
         }
@@ -164,6 +180,13 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     public Health quickCheck(KitContext ctx) throws KitException {
         IpSettings wanted = IpSettings.of(ctx.parameters());
         Health health = health(IpPlan.check(wanted, api(ctx).observe()));
+        if (wanted.mode() == Mode.REAL && !realInService.contains(ctx.tag())) {
+            if (ctx.epoch() > 0) { // an earlier kit-host has restored it
+                noteRealInService(ctx);
+            } else if (health instanceof Health.Healthy) { // healthy would block the stop that asks
+                return Health.stopped("this node has its own address, but " + ctx.tag() + " is not in service here");
+            }
+        }
         return lostHolder(ctx, wanted, health).orElse(health);
     }
 

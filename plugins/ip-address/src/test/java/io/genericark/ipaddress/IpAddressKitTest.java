@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.Health;
+import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.api.LetGoStep;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -201,15 +204,24 @@ class IpAddressKitTest {
         ContractContext own = with("mode=real", "ip=auto").closed();
         kit.restore(own);
         assertThat(kit.quickCheck(own)).isEqualTo(Health.healthy());
+        assertThat(kit.quickCheck(withoutEpoch(own))).isEqualTo(Health.healthy());
         kit.remove(own);
+        assertThat(kit.quickCheck(withoutEpoch(own))).as("the check of a stop").isInstanceOf(Health.Stopped.class);
         assertThat(kit.quickCheck(own)).isEqualTo(Health.healthy());
-        assertThat(own.letGoSteps()).isEmpty();
+        assertThat(own.letGoSteps()).containsOnly(LetGoStep.of("/bin/sh", "-c", ":"));
 
         ContractContext named = with("mode=real", "ip=10.91.0.1").closed();
         assertThat(kit.quickCheck(named)).isEqualTo(Health.healthy());
         hosts.onNode("addr", "del", "10.91.0.1/24", "dev", "eth0");
         assertThat(kit.quickCheck(named)).isInstanceOf(Health.Failed.class);
         assertThat(failedRestore(named).kind()).isEqualTo(Kind.BROKEN);
+    }
+
+    private static KitContext withoutEpoch(KitContext ctx) {
+        return (KitContext) Proxy.newProxyInstance(
+                KitContext.class.getClassLoader(),
+                new Class<?>[] {KitContext.class},
+                (_, method, arguments) -> method.getName().equals("epoch") ? 0L : method.invoke(ctx, arguments));
     }
 
     @Test
