@@ -6,7 +6,7 @@
 export const kit = {
   summary: 'HAProxy with a configuration of its own',
   version: '1.1',
-  checkAfterRemove: true,
+  type: 'managed',
   needs: ['exec', 'processes', 'network'],
   timeouts: { restore: '30s', remove: '20s', quickCheck: '5s', recover: '30s' },
   linuxOnly: true,
@@ -49,10 +49,10 @@ function refusal(ctx) {
 
 /**
  * Null when it is healthy, otherwise what is wrong.
- * @returns {{ health: 'failed' | 'unanswered' | 'unknown', reason: string } | null}
+ * @returns {{ health: 'failed' | 'stopped' | 'unanswered' | 'unknown', reason: string } | null}
  */
 function trouble(ctx) {
-  if (!master(ctx)) return { health: 'failed', reason: 'the master of HAProxy does not run' };
+  if (!master(ctx)) return { health: ours(ctx).length > 0 ? 'failed' : 'stopped', reason: 'the master of HAProxy does not run' };
   try {
     const { status } = ctx.http(ctx.param('url'), { timeout: 3000 });
     return status === 200 ? null : { health: 'failed', reason: `${ctx.param('url')} answers ${status} and not 200` };

@@ -2,10 +2,11 @@
 
 export const kit = {
   summary: 'any program that serves HTTP: a command, a URL, a signal',
-  version: '1.0',
-  checkAfterRemove: true,
-  needs: ['exec', 'processes', 'files', 'network'],
-  timeouts: { restore: '60s', remove: '30s', quickCheck: '5s', recover: '60s' },
+  version: '1.1',
+  type: 'daemon',
+  checkAfterRemove: false, // another node may answer the URL, as on a virtual address
+  needs: ['exec', 'processes', 'network'],
+  timeouts: { restore: '60s', remove: '60s', quickCheck: '5s', recover: '60s' },
   parameters: {
     command: { required: true, help: 'what to run, for /bin/sh; it stays in the foreground and keeps its environment' },
     user: { default: '', help: 'whom it runs as; empty: as ark does' },
@@ -18,89 +19,33 @@ export const kit = {
   },
 };
 
-/** With the tag, because several resources may write to one log. */
-const pidFile = (ctx) => `${ctx.param('log')}.${ctx.tag}.pid`;
-const sessionOf = (pid) => (stat) => (stat ?? '').split(') ').pop().split(' ')[3] === pid;
-
-/** The service and what it has started: processes with our tag, in the session that was created for it. */
-function running(ctx) {
-  const isOfSession = sessionOf((ctx.readFile(pidFile(ctx)) ?? '').trim());
-  return ctx.processes({ tag: ctx.tag }).filter(({ pid }) => isOfSession(ctx.readFile(`/proc/${pid}/stat`)));
+/** The user's own shell opens the log, so the file belongs to that user. If the command ends, its last line is the reason. */
+export function restore(ctx) {
+  const argv = ['sh', '-c', 'sh -c "$1" >>"$2" 2>&1; tail -n 1 "$2"', 'sh', ctx.param('command'), ctx.param('log')];
+  ctx.spawn(argv, { user: ctx.param('user'), cwd: ctx.param('directory') });
 }
 
-/**
- * Null when it answers as expected, otherwise what is wrong.
- * @returns {{ health: 'failed' | 'unanswered' | 'unknown', reason: string } | null}
- */
-function verdict(ctx) {
+/** A daemon needs a remove only because each resource has its own signal and grace. If the time is up first, ark goes on waiting. */
+export function remove(ctx) {
+  const running = () => ctx.processes({ tag: ctx.tag });
+  const endOfGrace = ctx.timeLeft() - ctx.param('grace');
+  running().forEach(({ pid }) => ctx.kill(pid, ctx.param('stop-signal')));
+  while (running().length > 0 && ctx.timeLeft() > Math.max(endOfGrace, 500)) ctx.sleep(50);
+  if (ctx.timeLeft() <= endOfGrace) running().forEach(({ pid }) => ctx.kill(pid, 'KILL'));
+}
+
+/** @returns {true | { health: 'failed' | 'unanswered' | 'unknown', reason: string }} */
+export function quickCheck(ctx) {
   try {
     const { status } = ctx.http(ctx.param('url'), { timeout: 3000 });
-    if (status === ctx.param('status')) return null;
-    return { health: 'failed', reason: `${ctx.param('url')} answers ${status} and not ${ctx.param('status')}` };
+    return status === ctx.param('status') || { health: 'failed', reason: `${ctx.param('url')} answers ${status} and not ${ctx.param('status')}` };
   } catch (e) {
     return { health: e.health ?? 'unknown', reason: e.message };
   }
 }
 
-const lastWords = (ctx) => ctx.exec(['tail', '-n', '1', ctx.param('log')]).stdout.trim();
-
-export function restore(ctx) {
-  if (running(ctx).length > 0 && verdict(ctx) === null) return; // repeatable: already in service
-  remove(ctx);
-  ctx.gate();
-  // Its output goes to its own log: what it writes to ours is not kept.
-  const start = 'setsid sh -c "$1" >>"$2" 2>&1 & echo $!';
-  const started = ctx.exec(['sh', '-c', start, 'sh', ctx.param('command'), ctx.param('log')], {
-    user: ctx.param('user'),
-    cwd: ctx.param('directory'),
-  });
-  if (!started.ok) throw new Error(`the command did not start: ${started.stderr.trim()}`);
-  ctx.writeFile(pidFile(ctx), started.stdout);
-  let looksWithoutProcess = 0; // allow a few: a shell may be replacing itself with the service
-  ctx.waitUntil(
-    () => {
-      if (running(ctx).length === 0) looksWithoutProcess += 1;
-      if (looksWithoutProcess > 5) throw new ctx.KitError('DENIED', `the command ended at once: ${lastWords(ctx)}. Next: read ${ctx.param('log')}`);
-      return verdict(ctx) === null;
-    },
-    { what: `an answer of ${ctx.param('url')}` },
-  );
-}
-
-export function remove(ctx) {
-  const limit = Math.min(ctx.param('grace'), ctx.timeLeft() - 5000);
-  for (const { pid } of running(ctx)) ctx.kill(pid, ctx.param('stop-signal'));
-  for (let waited = 0; running(ctx).length > 0 && waited < limit; waited += 50) ctx.sleep(50);
-  ctx.waitUntil(
-    () => {
-      const left = running(ctx);
-      left.forEach(({ pid }) => ctx.kill(pid, 'KILL'));
-      return left.length === 0;
-    },
-    { timeout: 4000, interval: 20, what: 'the end of the service' },
-  );
-}
-
-/**
- * Null when it is healthy, otherwise what is wrong.
- * @returns {{ health: 'failed' | 'unanswered' | 'unknown', reason: string } | null}
- */
-function trouble(ctx) {
-  if (running(ctx).length > 0) return verdict(ctx);
-  return { health: 'failed', reason: `the process is gone: ${lastWords(ctx)}` };
-}
-
-export function quickCheck(ctx) {
-  return trouble(ctx) ?? true;
-}
-
 /** No answer counts as failed here. */
 export function deepCheck(ctx) {
-  const found = trouble(ctx);
-  return found?.health === 'unanswered' ? { health: 'failed', reason: found.reason } : (found ?? true);
-}
-
-export function recover(ctx) {
-  remove(ctx);
-  restore(ctx);
+  const found = quickCheck(ctx);
+  return found !== true && found.health === 'unanswered' ? { health: 'failed', reason: found.reason } : found;
 }

@@ -40,7 +40,7 @@ if TYPE_CHECKING:
 kit: Kit = {
     'summary': 'MariaDB, with replication or with its data on a shared disk',
     'version': '1.0',
-    'checkAfterRemove': True,
+    'type': 'managed',
     'needs': ['exec', 'processes', 'files'],
     'timeouts': {'restore': '30m', 'remove': '5m', 'quickCheck': '30s', 'recover': '30m'},
     'linuxOnly': True,

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 kit = {
     'summary': 'an NFSv4 server (NFS-Ganesha), serving files from a disk that moves with it',
     'version': '1.0',
-    'checkAfterRemove': True,
+    'type': 'daemon',
     'needs': ['exec', 'processes', 'files', 'network'],
     'standalonePreflight': True,
     'timeouts': {'restore': '60s', 'remove': '30s', 'quickCheck': '10s', 'recover': '60s'},

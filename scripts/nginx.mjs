@@ -7,7 +7,7 @@
 export const kit = {
   summary: 'nginx with a configuration of its own',
   version: '1.2',
-  checkAfterRemove: true,
+  type: 'managed',
   needs: ['exec', 'processes', 'files', 'network'],
   timeouts: { restore: '30s', remove: '20s', quickCheck: '5s', recover: '30s' },
   linuxOnly: true,
@@ -115,12 +115,13 @@ export function remove(ctx) {
 
 /**
  * Null when it is healthy, otherwise what is wrong.
- * @returns {{ health: 'failed' | 'unanswered' | 'unknown', reason: string } | null}
+ * @returns {{ health: 'failed' | 'stopped' | 'unanswered' | 'unknown', reason: string } | null}
  */
 function trouble(ctx) {
   if (master(ctx)) return verdict(ctx);
   const left = orphans(ctx).length;
-  return { health: 'failed', reason: `the master is gone${left ? `, and ${left} workers of it still serve` : ''}` };
+  if (left) return { health: 'failed', reason: `the master is gone, and ${left} workers of it still serve` };
+  return { health: 'stopped', reason: 'the master is gone' };
 }
 
 export function quickCheck(ctx) {

@@ -38,7 +38,7 @@ if TYPE_CHECKING:
 kit: Kit = {
     'summary': 'PostgreSQL, with streaming replication or with its data on a shared disk',
     'version': '1.0',
-    'checkAfterRemove': True,
+    'type': 'managed',
     'needs': ['exec', 'processes', 'files', 'network', 'secrets'],
     'timeouts': {'restore': '30m', 'remove': '60s', 'quickCheck': '15s', 'recover': '30m'},
     'linuxOnly': True,

@@ -17,7 +17,7 @@
 export const kit = {
   summary: 'Redis or Valkey, with replicas or with its data on a shared disk',
   version: '1.0',
-  checkAfterRemove: true,
+  type: 'managed',
   needs: ['exec', 'files'],
   synchronous: false,
   timeouts: { restore: '10m', remove: '3m', quickCheck: '15s', recover: '10m' },

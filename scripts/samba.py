@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 kit = {
     'summary': 'Samba, serving files from a disk that moves with it',
     'version': '1.0',
-    'checkAfterRemove': True,
+    'type': 'managed',
     'needs': ['exec', 'processes', 'files', 'network', 'secrets'],
     'standalonePreflight': True,
     'timeouts': {'restore': '60s', 'remove': '30s', 'quickCheck': '15s', 'recover': '60s'},
@@ -169,7 +169,7 @@ class Samba:
         if not self.main():
             raise self.ctx.KitError('BROKEN', f'smbd did not start: {started.stderr.strip() or self.log_end()}. Next: read {self.log}')
         verdict = self.check()
-        if verdict['health'] == 'failed':
+        if verdict['health'] in ('failed', 'stopped'):
             raise self.ctx.KitError('BROKEN', verdict['reason'])
 
     def refuse(self, findings: List['Finding']) -> None:
@@ -196,7 +196,9 @@ class Samba:
         """Connects as a client does. A server that refuses the account works, and would refuse it on every other node, too."""
         if not self.main():
             left = len(self.signal('0'))
-            return {'health': 'failed', 'reason': 'smbd does not run' + (f', but {left} of its processes are left' if left else '')}
+            if left:
+                return {'health': 'failed', 'reason': f'smbd does not run, but {left} of its processes are left'}
+            return {'health': 'stopped', 'reason': 'smbd does not run'}
         share, user, secret = (self.ctx.param(name) for name in ('share', 'user', 'password-secret'))
         service = f"//{self.ctx.param('server-name')}/{share or 'IPC$'}"
         answer = self.ctx.exec(['smbclient', service, f'--ip-address={self.address}', f'--port={self.port}',

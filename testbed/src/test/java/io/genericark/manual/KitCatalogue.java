@@ -96,7 +96,7 @@ public final class KitCatalogue {
                 Ability.PREFLIGHT,
                 Ability.STANDBY_CHECK,
                 Ability.COMPARED_FILES,
-                Ability.CHECK_AFTER_REMOVE);
+                Ability.MANAGED);
         return Optional.of(new KitInfo(
                 new KitDescriptor(
                         name, "1", "the systemd unit " + name.substring(SYSTEMD.length()), List.of(), timeouts),

@@ -54,7 +54,7 @@ class SampleKitsTest {
     }
 
     @Test
-    void fourScriptsServeFailAreRecoveredAndRemoved() throws IOException {
+    void executablesServeFailAreRecoveredAndRemoved() throws IOException {
         serveFailRecoverRemove("http-echo", Map.of());
     }
 

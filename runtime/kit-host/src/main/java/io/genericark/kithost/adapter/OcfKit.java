@@ -61,8 +61,8 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
         } else {
             abilities.add(Ability.NO_CHECK_AFTER_REMOVE);
         }
-        if (isFilesystem()) { // a mount that was there before the first start says nothing against its monitor
-            abilities.add(Ability.CHECK_AFTER_REMOVE);
+        if (isFilesystem()) { // the monitor of any other agent may pass for a stopped service
+            abilities.add(Ability.MANAGED);
             abilities.add(Ability.PREPARE_MOVE);
         }
         return Set.copyOf(abilities);

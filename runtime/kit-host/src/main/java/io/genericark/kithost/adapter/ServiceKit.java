@@ -151,7 +151,7 @@ final class ServiceKit extends AdapterKit implements Preflight, StandbyCheck {
 
     @Override
     public Set<Ability> abilities() {
-        return Ability.of(this, Ability.CHECK_AFTER_REMOVE);
+        return Ability.of(this, Ability.MANAGED);
     }
 
     @Override

@@ -227,7 +227,7 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck, Mo
 
     @Override
     public Set<Ability> abilities() {
-        return Ability.of(this, Ability.CHECK_AFTER_REMOVE).stream()
+        return Ability.of(this, Ability.MANAGED).stream()
                 .filter(ability -> ability != Ability.PREPARE_MOVE || isMount())
                 .collect(Collectors.toUnmodifiableSet());
     }

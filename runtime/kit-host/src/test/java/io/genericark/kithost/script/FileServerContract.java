@@ -71,7 +71,7 @@ abstract class FileServerContract extends SampleKitContract {
             try {
                 await().atMost(PATIENCE).until(() -> acknowledged.size() >= 3);
                 breakResource();
-                assertThat(kit().quickCheck(resource())).isInstanceOf(Health.Failed.class);
+                assertThat(kit().quickCheck(resource())).isInstanceOfAny(Health.Failed.class, Health.Stopped.class);
                 kit().remove(resource());
 
                 kit().restore(next);

@@ -101,7 +101,7 @@ class NginxKitTest extends SampleKitContract {
         Services.run("root", resource.letGoSteps().getFirst().command());
 
         await().atMost(Duration.ofSeconds(30)).until(() -> !isServed()); // what was killed is soon dead
-        assertThat(kit().quickCheck(resource())).isInstanceOf(Health.Failed.class);
+        await().atMost(Duration.ofSeconds(30)).until(() -> kit().quickCheck(resource()) instanceof Health.Stopped);
     }
 
     @Test

@@ -60,7 +60,11 @@ abstract class SampleKitContract extends RecoveryKitContract {
 
     /** Takes the kit of this name, run by this Python if it is in Python. */
     SampleKitContract(String name, Python python) {
-        this.kit = RunningClock.inRemoveOf(load(name, python));
+        this(RunningClock.inRemoveOf(load(name, python)), python);
+    }
+
+    SampleKitContract(RecoveryKit kit, Python python) {
+        this.kit = kit;
         this.python = python;
     }
 

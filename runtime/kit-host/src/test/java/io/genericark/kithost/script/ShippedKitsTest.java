@@ -7,6 +7,7 @@ import io.genericark.api.Ability;
 import io.genericark.core.kit.PushRules;
 import io.genericark.kitclient.plugins.ContentHash;
 import io.genericark.kitclient.plugins.PythonImports;
+import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kitclient.protocol.UnloadedKit;
@@ -62,6 +63,10 @@ class ShippedKitsTest {
         assertThat(left).isEmpty();
         assertThat(loaded).containsExactlyInAnyOrderElementsOf(read);
         assertThat(standalone).contains("filesystem", "nfs-server", "samba");
+        assertThat(abilities.keySet())
+                .filteredOn(kit -> Observation.Type.declaredBy(abilities.getOrDefault(kit, Set.of()))
+                        == Observation.Type.UNDECLARED)
+                .containsExactlyInAnyOrder("lifekeeper-sample", "vsphere");
         assertThat(abilities.get("filesystem")).contains(Ability.MOUNT, Ability.LINUX_ONLY);
         assertThat(abilities.get("drbd")).contains(Ability.EXCLUSIVE_DISK, Ability.LINUX_ONLY);
         assertThat(List.of("postgresql", "mariadb", "redis", "nginx", "haproxy", "nfs-server", "samba"))
