@@ -16,9 +16,7 @@ import io.genericark.api.Warmable;
 import io.genericark.ipaddress.Decision.Presence;
 import io.genericark.ipaddress.IpChange.TakeOff;
 import io.genericark.ipaddress.IpSettings.Mode;
-import io.genericark.process.FileAccess;
 import io.genericark.process.NetworkAdapters;
-import io.genericark.process.Platform;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
@@ -121,8 +119,8 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
 
     /** A managed resource has a release step, and that of the node's own address must leave it alone. */
     private void noteRealInService(KitContext ctx) {
-        String shell = FileAccess.CURRENT.rootDirectory().resolve("cmd.exe").toString();
-        ctx.letGo(Platform.isWindows() ? LetGoStep.of(shell, "/c", "exit", "0") : LetGoStep.of("/bin/sh", "-c", ":"));
+        String shell = System.getenv().getOrDefault("SystemRoot", "C:\\Windows") + "\\System32\\cmd.exe";
+        ctx.letGo(windows.isPresent() ? LetGoStep.of(shell, "/c", "exit", "0") : LetGoStep.of("/bin/sh", "-c", ":"));
         realInService.add(ctx.tag());
     }
 
