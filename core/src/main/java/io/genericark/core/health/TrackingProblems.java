@@ -10,11 +10,13 @@ import io.genericark.core.advice.Advice;
 import io.genericark.core.advice.Remedies;
 import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
+import io.genericark.core.kit.KitTrait;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.StopContract;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
+import io.genericark.core.state.KitTraits;
 import io.genericark.core.stop.StopContracts;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -144,6 +146,10 @@ public final class TrackingProblems {
     public static Stream<Problem> proposals(ClusterState state) {
         return state.resources().values().stream()
                 .filter(resource -> !resource.kit().contains(":")) // its user cannot edit an agent's adapter
+                // no type fits a disk without a release step, such as an EBS volume: as external, a failed remove would
+                // block nothing
+                .filter(resource -> !KitTraits.has(state, resource, KitTrait.EXCLUSIVE_DISK)
+                        || state.trackingOf(resource.tag()).hasReleaseSteps())
                 .flatMap(resource -> proposals(resource, state.trackingOf(resource.tag())))
                 .filter(_ -> state.has(Feature.KIT_TYPES));
     }
