@@ -191,7 +191,7 @@ class JavaScriptKitTest {
                 .hasSize(3)
                 .anySatisfy(reason -> assertThat(reason).contains("SyntaxError"))
                 .anySatisfy(reason -> assertThat(reason).contains("timed out"))
-                .anySatisfy(reason -> assertThat(reason).contains("needs restore and remove"));
+                .anySatisfy(reason -> assertThat(reason).contains("remove is missing"));
     }
 
     @Test

@@ -213,7 +213,7 @@ abstract class PythonKitContract {
                 .anySatisfy(reason -> assertThat(reason).contains("SyntaxError").contains("at broken.py:4"))
                 .anySatisfy(
                         reason -> assertThat(reason).contains("JSONDecodeError").contains("at raising.py:2"))
-                .anySatisfy(reason -> assertThat(reason).contains("needs restore and remove"));
+                .anySatisfy(reason -> assertThat(reason).contains("remove is missing"));
     }
 
     @Test
