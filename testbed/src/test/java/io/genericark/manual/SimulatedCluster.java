@@ -47,7 +47,7 @@ final class SimulatedCluster implements Time {
                 new RunningScenario.Names(name, store, OPERATOR, Pages.VERSION), START.toEpochMilli());
         scenario.storeFailsWith(Diagnostic.error(
                 Message.of("{} cannot be read", store),
-                Message.of("no connection (java.net.http.HttpConnectTimeoutException: HTTP connect timed out)"),
+                Message.of("no connection (java.net.SocketTimeoutException: Connect timed out)"),
                 Message.of("give this node a way to S3: a gateway endpoint in its VPC, a NAT gateway,"
                         + " or https_proxy in the environment of the node's service")));
         scenario.play(nodesLine);

@@ -2,6 +2,7 @@ package io.genericark.alertsender;
 
 import com.typesafe.config.Config;
 import io.genericark.alert.Alert;
+import io.genericark.http.Addresses;
 import io.genericark.messages.Language;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
@@ -13,6 +14,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -29,24 +31,31 @@ final class MailReceiver implements Receiver {
     private static final int IMPLICIT_TLS_PORT = 465;
     private static final int USUAL_PORT = 25;
     private static final int AUTHENTICATED_PORT = 587;
-    private static final String TIMEOUT_MILLIS = "30000";
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int LONGEST_SUBJECT = 200;
 
     private final Config settings;
+    private final Addresses addresses;
 
-    MailReceiver(Config settings) {
+    MailReceiver(Config settings, Addresses.Resolver resolver) {
+        addresses = new Addresses(resolver);
         this.settings = settings;
     }
 
     @Override
-    public void send(Alert alert, Language language) throws MessagingException, IOException {
+    public void send(Alert alert, Language language) throws MessagingException, IOException, InterruptedException {
         var server = URI.create("smtp://" + settings.getString("server"));
         var user = settings.getString("user");
         var port = server.getPort() > 0 ? server.getPort() : user.isEmpty() ? USUAL_PORT : AUTHENTICATED_PORT;
         if (server.getHost() == null) {
             throw new IOException("server is '" + settings.getString("server") + "'; write a name or name:port");
         }
-        var session = Session.getInstance(properties(port));
+        var properties = properties(port);
+        addresses.choose(server.getHost(), port, TIMEOUT).ifPresent(choice -> {
+            properties.put("mail.smtp.socketFactory", new ChosenSockets(choice));
+            properties.setProperty("mail.smtp.socketFactory.fallback", "false");
+        });
+        var session = Session.getInstance(properties);
         var message = new AlertMail(session, alert);
         message.setFrom(new InternetAddress(from(user), true));
         message.setRecipients(Message.RecipientType.TO, InternetAddress.parse(recipients(), true));
@@ -118,7 +127,7 @@ final class MailReceiver implements Receiver {
                 || (tls.equals("auto") && !settings.getString("user").isEmpty());
         var properties = new Properties();
         for (var timeout : new String[] {"connectiontimeout", "timeout", "writetimeout"}) {
-            properties.setProperty("mail.smtp." + timeout, TIMEOUT_MILLIS);
+            properties.setProperty("mail.smtp." + timeout, Long.toString(TIMEOUT.toMillis()));
         }
         properties.setProperty("mail.smtp.localhost", machine());
         properties.setProperty("mail.smtp.sendpartial", "true");

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.genericark.alert.Alert;
 import io.genericark.alert.Destination;
 import io.genericark.aws.calls.AwsClients;
+import io.genericark.http.Addresses;
 import io.genericark.http.JdkHttp;
 import io.genericark.messages.Language;
 import java.util.List;
@@ -25,11 +26,11 @@ interface Receiver {
     /** @param settings of the destination, with the text of its secrets */
     static Receiver of(Destination destination, Config settings) {
         return switch (destination.type()) {
-            case MAIL -> new MailReceiver(settings);
+            case MAIL -> new MailReceiver(settings, Addresses.Resolver.SYSTEM);
             case WEBHOOK -> new WebhookReceiver(settings, new JdkHttp(System.getenv()));
             case COMMAND -> new CommandReceiver(settings);
             case SNS -> new SnsReceiver(settings, new AwsClients());
-            case SNMP -> new SnmpReceiver(settings);
+            case SNMP -> new SnmpReceiver(settings, Addresses.Resolver.SYSTEM);
         };
     }
 }

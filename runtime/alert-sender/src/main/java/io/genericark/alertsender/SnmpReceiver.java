@@ -2,9 +2,9 @@ package io.genericark.alertsender;
 
 import com.typesafe.config.Config;
 import io.genericark.alert.Alert;
+import io.genericark.http.Addresses;
 import io.genericark.messages.Language;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -63,16 +63,32 @@ final class SnmpReceiver implements Receiver {
                     "usmStatsDecryptionErrors; check privacy-password");
 
     private final Config settings;
+    private final Addresses.Resolver resolver;
 
-    SnmpReceiver(Config settings) {
+    SnmpReceiver(Config settings, Addresses.Resolver resolver) {
+        this.resolver = resolver;
         this.settings = settings;
     }
 
+    /** Tries the addresses of the receiver in turn. Without confirmation, only an error of this machine shows that one is dead. */
     @Override
     public void send(Alert alert, Language language) throws IOException {
+        var addresses = addresses().iterator();
+        while (true) {
+            try {
+                send(alert, language, addresses.next());
+                return;
+            } catch (IOException e) {
+                if (!addresses.hasNext()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void send(Alert alert, Language language, UdpAddress address) throws IOException {
         var user = settings.getString("user");
         var confirmed = settings.getBoolean("confirmed");
-        var address = address();
         var engine = engineId(alert.cluster());
         var seconds = (int) (System.currentTimeMillis() / 1_000 - STARTED_SECONDS);
         var protocols = SecurityProtocols.getInstance();
@@ -117,12 +133,15 @@ final class SnmpReceiver implements Receiver {
         }
     }
 
-    private UdpAddress address() throws IOException {
+    private List<UdpAddress> addresses() throws IOException {
         var host = URI.create("snmp://" + settings.getString("host"));
         if (host.getHost() == null) {
             throw new IOException("host is '" + settings.getString("host") + "'; write an address or address:port");
         }
-        return new UdpAddress(InetAddress.getByName(host.getHost()), host.getPort() > 0 ? host.getPort() : PORT);
+        var port = host.getPort() > 0 ? host.getPort() : PORT;
+        return resolver.resolve(host.getHost()).stream()
+                .map(address -> new UdpAddress(address, port))
+                .toList();
     }
 
     private CommunityTarget<UdpAddress> byCommunity(UdpAddress address) {

@@ -10,9 +10,14 @@ import io.genericark.alert.Destination;
 import io.genericark.aws.calls.AwsClients;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.kitclient.secrets.Masking;
 import io.genericark.messages.Language;
+import io.genericark.testing.ZonalEndpoint;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -325,6 +331,53 @@ class ReceiversTest {
             assertThat(send("type = snmp, confirmed = yes, host = \"127.0.0.1:" + port + "\"", MOVED))
                     .hasValueSatisfying(why ->
                             assertThat(why).contains("rejects the notification: General variable binding error"));
+        }
+    }
+
+    @Test
+    void anInformThatOneAddressDoesNotConfirmGoesToTheNext() throws Exception {
+        var dispatcher = new MessageDispatcherImpl();
+        dispatcher.addMessageProcessingModel(new MPv2c());
+        var confirmed = new AtomicBoolean();
+
+        var transport = new DefaultUdpTransportMapping(new UdpAddress(InetAddress.getLoopbackAddress(), 0));
+        try (var receiver = new Snmp(dispatcher, transport);
+                var silent = new DatagramSocket(
+                        transport.getListenAddress().getPort(), InetAddress.ofLiteral("127.0.0.2"))) {
+            receiver.addCommandResponder(new CommandResponder() {
+                @Override
+                public <A extends Address> void processPdu(CommandResponderEvent<A> event) {
+                    confirmed.set(true);
+                    answer(receiver, event, PDU.noError);
+                }
+            });
+            receiver.listen();
+            var settings = destination(
+                            "type = snmp, confirmed = yes, host = \"snmp.invalid:" + silent.getLocalPort() + "\"")
+                    .withSecrets(directory, new Masking());
+
+            new SnmpReceiver(settings, _ -> List.of(silent.getLocalAddress(), InetAddress.getLoopbackAddress()))
+                    .send(MOVED, Language.ENGLISH);
+
+            assertThat(confirmed).isTrue();
+        }
+    }
+
+    @Test
+    void aMailPassesOverADeadAddressOfItsServer() throws Exception {
+        try (var server = new SmtpSink()) {
+            var live = new InetSocketAddress(
+                    InetAddress.getLoopbackAddress(),
+                    URI.create("smtp://" + server.address()).getPort());
+            try (var dead = new ZonalEndpoint("127.0.0.2", live.getPort(), live)) {
+                dead.lose();
+                var settings = destination("type = mail, to = x, server = \"mail.invalid:" + live.getPort() + "\"")
+                        .withSecrets(directory, new Masking());
+
+                new MailReceiver(settings, _ -> List.of(dead.address(), live.getAddress()))
+                        .send(MOVED, Language.ENGLISH);
+            }
+            assertThat(server.mails).hasSize(1);
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -30,6 +31,8 @@ final class SmtpSink implements AutoCloseable {
         while (!server.isClosed()) {
             try (var client = server.accept()) {
                 talk(client);
+            } catch (SocketException closed) {
+                // the test has ended, or a client has only tried whether this address answers
             } catch (IOException e) {
                 if (!server.isClosed()) {
                     throw new UncheckedIOException(e);

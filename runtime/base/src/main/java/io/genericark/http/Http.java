@@ -40,7 +40,7 @@ public interface Http extends AutoCloseable {
 
     Answer send(Request request) throws IOException, InterruptedException;
 
-    /** Uses new connections from now on. Requests that were sent before are not disturbed. */
+    /** Uses new connections from now on, beginning with the server's next address. Requests that were sent before are not disturbed. */
     void renewConnections();
 
     @Override

@@ -1,85 +1,116 @@
 package io.genericark.http;
 
 import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
-/** HTTP/1.1 by the JDK's client, through the proxies that the environment names. */
+/** HTTP/1.1 by the JDK's {@link Connections}, through the proxies that the environment names. */
 public final class JdkHttp implements Http {
     private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(3);
 
     private final Proxies proxies;
-    private HttpClient client; // guarded by this
+    private final Connections connections;
 
     /** A client for a process with these environment variables. */
     public JdkHttp(Map<String, String> variables) {
+        this(variables, new Addresses());
+    }
+
+    JdkHttp(Map<String, String> variables, Addresses addresses) {
         proxies = Proxies.of(variables);
-        Proxies.allowPasswords();
-        client = connect();
+        connections = new Connections(addresses, CONNECTED_WITHIN);
     }
 
-    private HttpClient connect() {
-        return HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(CONNECTED_WITHIN)
-                .executor(Thread::startVirtualThread)
-                .proxy(proxies)
-                .build();
-    }
-
+    /** The request gets a virtual thread, because only there does an interrupt end a blocked read. */
     @Override
     public Answer send(Request request) throws IOException, InterruptedException {
-        HttpRequest.Builder builder = HttpRequest.newBuilder(request.url())
-                .timeout(request.within())
-                .method(request.method(), publisher(request.body()));
-        request.headers().forEach(builder::header);
-        proxies.authorization(request.url()).ifPresent(value -> builder.header("Proxy-Authorization", value));
+        var exchange = new FutureTask<>(() -> exchange(request));
+        Thread.startVirtualThread(exchange);
         try {
-            return answer(start(builder.build()).get());
+            return exchange.get(request.within().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            throw new SocketTimeoutException("request timed out");
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+        } finally {
+            exchange.cancel(true);
         }
     }
 
-    /** Sends a request while holding the lock, so that {@link #renewConnections} knows that it was sent before the renewal. */
-    private synchronized CompletableFuture<HttpResponse<byte[]>> start(HttpRequest request) {
-        return client.sendAsync(request, BodyHandlers.ofByteArray());
+    private Answer exchange(Request request) throws IOException, InterruptedException {
+        var opened = connections.open(request.url(), proxies);
+        try {
+            write(request, opened.connection());
+            var answer = read(opened.connection());
+            opened.answered(answer.status());
+            return answer;
+        } catch (IOException e) {
+            opened.failed();
+            opened.connection().disconnect();
+            throw e;
+        }
     }
 
-    private static BodyPublisher publisher(ByteBuffer body) {
-        byte[] bytes = new byte[body.remaining()];
-        body.get(body.position(), bytes);
-        return bytes.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(bytes);
+    private static void write(Request request, HttpURLConnection connection) throws IOException {
+        connection.setRequestMethod(request.method());
+        connection.setInstanceFollowRedirects(false);
+        connection.setUseCaches(false);
+        request.headers().forEach(connection::setRequestProperty);
+        if (request.method().equals("GET")) {
+            return;
+        }
+        var body = new byte[request.body().remaining()];
+        request.body().get(request.body().position(), body);
+        connection.setDoOutput(true);
+        if (request.method().equals("PUT")) {
+            // The JDK silently repeats a request that is not streamed, and the store must know how often it has sent a
+            // write.
+            connection.setFixedLengthStreamingMode(body.length);
+        }
+        try (var out = connection.getOutputStream()) {
+            out.write(body);
+        }
     }
 
-    private static Answer answer(HttpResponse<byte[]> response) {
+    private static Answer read(HttpURLConnection connection) throws IOException {
+        var status = connection.getResponseCode();
+        if (status < 0) {
+            throw new IOException("the answer is not HTTP");
+        }
         Map<String, String> headers = new TreeMap<>();
-        response.headers()
-                .map()
-                .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
-        return new Answer(response.statusCode(), headers, ByteBuffer.wrap(response.body()));
+        for (var i = 1; connection.getHeaderField(i) != null; i++) {
+            headers.putIfAbsent(
+                    String.valueOf(connection.getHeaderFieldKey(i)).toLowerCase(Locale.ROOT),
+                    connection.getHeaderField(i));
+        }
+        try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST
+                ? connection.getInputStream()
+                : connection.getErrorStream()) {
+            var body = in == null ? new byte[0] : in.readAllBytes();
+            // The JDK ends the body without an error if the connection is closed early.
+            if (status == HttpURLConnection.HTTP_OK && body.length < connection.getContentLengthLong()) {
+                throw new IOException("the answer is incomplete");
+            }
+            return new Answer(status, headers, ByteBuffer.wrap(body));
+        }
     }
 
     @Override
-    public synchronized void renewConnections() {
-        client.shutdown();
-        client = connect();
+    public void renewConnections() {
+        connections.renew();
     }
 
+    /** The JDK closes idle connections by itself after some seconds. */
     @Override
-    public synchronized void close() {
-        client.shutdown();
-    }
+    public void close() {}
 }

@@ -69,7 +69,7 @@ public final class Proxies extends ProxySelector {
     }
 
     /** Lets the JDK send a password to a proxy for HTTPS. Call it before the first request of the process. */
-    public static void allowPasswords() {
+    static void allowPasswords() {
         if (System.getProperty(DISABLED_FOR_TUNNELS) == null) {
             System.setProperty(DISABLED_FOR_TUNNELS, "");
         }

@@ -1,16 +1,19 @@
 package io.genericark.aws.calls;
 
+import io.genericark.http.Addresses;
+import io.genericark.http.Connections;
 import io.genericark.http.Proxies;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
-import java.net.Authenticator;
 import java.net.HttpURLConnection;
-import java.net.PasswordAuthentication;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
@@ -18,18 +21,17 @@ import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 
-/** Sends requests through the {@link Proxies} of the environment, unless Java's system properties name one. Thread-safe. */
+/**
+ * Sends requests through the {@link Proxies} of the environment, unless Java's system properties name one, and to one of the endpoint's
+ * {@link Addresses} that answers. Thread-safe.
+ */
 final class ProxiedHttpClient implements SdkHttpClient {
     /** The socket's read timeout. It is only a backstop, because calls have their own limits. */
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
 
     private final Map<String, String> variables;
-    private final Duration connectTimeout;
-    private final SdkHttpClient client;
+    private final Connections connections;
     private final Map<Boolean, Proxies> parsed = new ConcurrentHashMap<>();
-
-    /** One authenticator for each proxy login, because the JDK reuses a connection only for the same authenticator. */
-    private final Map<String, Authenticator> logins = new ConcurrentHashMap<>();
 
     /** A request that was meant for a proxy has failed. */
     static final class ProxyFailure extends IOException {
@@ -41,10 +43,12 @@ final class ProxiedHttpClient implements SdkHttpClient {
     }
 
     ProxiedHttpClient(Map<String, String> variables, Duration connectTimeout) {
-        Proxies.allowPasswords();
+        this(variables, new Connections(new Addresses(), connectTimeout));
+    }
+
+    ProxiedHttpClient(Map<String, String> variables, Connections connections) {
         this.variables = variables;
-        this.connectTimeout = connectTimeout;
-        this.client = UrlConnectionHttpClient.create(this::open);
+        this.connections = connections;
     }
 
     /** Fails a request, not the loading of a kit, if a variable is wrong. */
@@ -58,80 +62,90 @@ final class ProxiedHttpClient implements SdkHttpClient {
         }
     }
 
-    private HttpURLConnection open(URI url) {
-        Proxies proxies = proxies(url);
-        try {
-            var connection = (HttpURLConnection)
-                    (proxies.proxyOf(url).isPresent()
-                            ? url.toURL().openConnection(proxies.select(url).getFirst())
-                            : url.toURL().openConnection());
-            connection.setConnectTimeout((int) connectTimeout.toMillis());
-            connection.setReadTimeout((int) READ_TIMEOUT.toMillis());
-            if ("https".equals(url.getScheme())) {
-                proxies.proxyOf(url)
-                        .map(URI::getUserInfo)
-                        .ifPresent(login -> connection.setAuthenticator(
-                                logins.computeIfAbsent(login, ProxiedHttpClient::authenticator)));
-            } else {
-                proxies.authorization(url)
-                        .ifPresent(value -> connection.setRequestProperty("Proxy-Authorization", value));
-            }
-            return connection;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Authenticator authenticator(String login) {
-        String[] parts = login.split(":", 2);
-        return new Authenticator() {
-            @Override
-            protected @Nullable PasswordAuthentication getPasswordAuthentication() {
-                return getRequestorType() == RequestorType.PROXY
-                        ? new PasswordAuthentication(parts[0], (parts.length > 1 ? parts[1] : "").toCharArray())
-                        : null;
-            }
-        };
-    }
-
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
         URI url = request.httpRequest().getUri();
-        ExecutableHttpRequest prepared = client.prepareRequest(request);
-        return proxies(url)
-                .proxyOf(url)
-                .<ExecutableHttpRequest>map(proxy -> new ProxiedRequest(prepared, String.valueOf(proxy.getHost())))
-                .orElse(prepared);
+        return new Request(request, url, proxies(url));
     }
 
-    private record ProxiedRequest(ExecutableHttpRequest request, String proxy) implements ExecutableHttpRequest {
+    /** One attempt of a call. It chooses its address only when it is sent, because that may block. */
+    private final class Request implements ExecutableHttpRequest {
+        private final HttpExecuteRequest request;
+        private final URI url;
+        private final Proxies proxies;
+        private volatile Connections.@Nullable Opened opened;
+        private volatile boolean isAborted;
+
+        Request(HttpExecuteRequest request, URI url, Proxies proxies) {
+            this.request = request;
+            this.url = url;
+            this.proxies = proxies;
+        }
+
         @Override
         public HttpExecuteResponse call() throws IOException {
+            Optional<URI> proxy = proxies.proxyOf(url);
+            if (proxy.isEmpty()) {
+                return send();
+            }
             try {
-                HttpExecuteResponse response = request.call();
+                HttpExecuteResponse response = send();
                 if (response.httpResponse().statusCode() == HttpURLConnection.HTTP_PROXY_AUTH) {
-                    request.abort();
+                    abort();
                     throw new IOException("407: it needs a user and the right password");
                 }
                 return response;
             } catch (IOException | UncheckedIOException e) {
-                throw new ProxyFailure("no answer through the proxy " + proxy, e);
+                throw new ProxyFailure(
+                        "no answer through the proxy " + proxy.get().getHost(), e);
+            }
+        }
+
+        private HttpExecuteResponse send() throws IOException {
+            Connections.Opened now = open();
+            opened = now;
+            if (isAborted) { // a write must not be sent after its time
+                throw new InterruptedIOException("the request was aborted");
+            }
+            now.connection().setReadTimeout((int) READ_TIMEOUT.toMillis());
+            try (SdkHttpClient client = UrlConnectionHttpClient.create(_ -> now.connection())) {
+                HttpExecuteResponse response = client.prepareRequest(request).call();
+                now.answered(response.httpResponse().statusCode());
+                return response;
+            } catch (IOException | UncheckedIOException e) {
+                now.failed();
+                throw e;
+            }
+        }
+
+        private Connections.Opened open() throws IOException {
+            try {
+                return proxies.proxyOf(url).isPresent()
+                        ? connections.open(url, proxies)
+                        : connections.openAsConfiguredInJava(url);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw AbortedException.create("the request was interrupted", e);
             }
         }
 
         @Override
         public void abort() {
-            request.abort();
+            isAborted = true;
+            Connections.Opened now = opened;
+            if (now != null) {
+                now.failed();
+                now.connection().disconnect();
+            }
         }
     }
 
     @Override
     public String clientName() {
-        return client.clientName();
+        return "UrlConnection";
     }
 
+    /** The JDK closes idle connections by itself after some seconds. */
     @Override
-    public void close() {
-        client.close();
-    }
+    public void close() {}
 }

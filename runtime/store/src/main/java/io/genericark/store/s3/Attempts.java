@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Sends the same request again, each time on a new connection, until one of them is decided or the time is over. AWS advises so: a slow
- * request is slow because of the way it took. No attempt is ever cancelled, since a write that arrives late is still a write.
+ * Sends the same request again, each time on a new connection and to the next address, until one of them is decided or the time is over.
+ * AWS advises so: a slow request is slow because of the way it took. No attempt is ever cancelled, since a write that arrives late is still a write.
  */
 final class Attempts {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);

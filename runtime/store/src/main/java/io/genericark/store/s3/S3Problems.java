@@ -7,8 +7,9 @@ import io.genericark.store.aws.Partition;
 import io.genericark.tls.UntrustedServerException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,7 +77,7 @@ final class S3Problems {
                     Message.of("TLS: {}", failure.getMessage()),
                     Message.of("check the endpoint and the certificates that Java trusts"));
         }
-        if (hasCause(failure, UnresolvedAddressException.class)) {
+        if (hasCause(failure, UnknownHostException.class)) {
             return problem(
                     method,
                     Message.of("the name of the service is unknown to DNS"),
@@ -84,7 +85,9 @@ final class S3Problems {
                             .map(server -> Message.of("check the name in {}, and the DNS of this node", server))
                             .orElse(Message.of("check region and endpoint in {}, and the DNS of this node", address)));
         }
-        if (failure instanceof ConnectException || failure instanceof HttpTimeoutException) {
+        if (failure instanceof ConnectException
+                || failure instanceof NoRouteToHostException
+                || failure instanceof SocketTimeoutException) {
             return problem(
                     method,
                     Message.of("no connection ({})", failure),

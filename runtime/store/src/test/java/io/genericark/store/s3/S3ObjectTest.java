@@ -12,7 +12,7 @@ import io.genericark.store.aws.Credentials;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.UnknownHostException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Base64;
@@ -197,7 +197,7 @@ class S3ObjectTest extends SharedObjectContract {
         var keys = new Credentials("K", "s", Optional.empty(), Optional.empty(), "store-keys");
         assertThat(Stream.of(
                         problems.unanswered("GET", target, new ConnectException()),
-                        problems.unanswered("GET", target, new IOException(new UnresolvedAddressException())),
+                        problems.unanswered("GET", target, new UnknownHostException()),
                         problems.silent("GET", Optional.of(target), 1, LONG),
                         problems.passing("GET", target, S3Error.of(FakeS3.error(503, "SlowDown"))),
                         problems.refused("GET", target, keys, S3Error.of(FakeS3.error(403, "InvalidAccessKeyId"))),

@@ -1,0 +1,192 @@
+package io.genericark.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.genericark.testing.ZonalEndpoint;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A server whose name has two addresses. The first one is also what the JDK finds for {@code localhost}. */
+class JdkHttpTest {
+    private static final Duration AMPLE = Duration.ofSeconds(30);
+    private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.4"), 0);
+
+    private final List<Integer> callers = new CopyOnWriteArrayList<>();
+    private final JdkHttp http = client(Map.of());
+    private HttpServer server;
+    private ZonalEndpoint first;
+    private ZonalEndpoint second;
+
+    private JdkHttp client(Map<String, String> variables) {
+        return new JdkHttp(variables, new Addresses(_ -> List.of(first.address(), second.address())));
+    }
+
+    /** The server answers with the Host header, the path and the body. */
+    private void start(HttpServer created) throws IOException {
+        server = created;
+        server.createContext("/", exchange -> {
+            callers.add(exchange.getRemoteAddress().getPort());
+            var echo = (exchange.getRequestHeaders().getFirst("Host")
+                            + exchange.getRequestURI().getPath()
+                            + new String(exchange.getRequestBody().readAllBytes(), UTF_8))
+                    .getBytes(UTF_8);
+            exchange.sendResponseHeaders(200, echo.length);
+            try (var out = exchange.getResponseBody()) {
+                out.write(echo);
+            }
+        });
+        server.start();
+        first = new ZonalEndpoint("127.0.0.1", 0, server.getAddress());
+        second = new ZonalEndpoint("127.0.0.3", first.port(), server.getAddress());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        first.close();
+        second.close();
+        server.stop(0);
+    }
+
+    private String put(String server, Duration within) throws IOException, InterruptedException {
+        var url = URI.create(server + ":" + first.port() + "/key");
+        return http.send(new Http.Request("PUT", url, Map.of(), ByteBuffer.wrap("=1".getBytes(UTF_8)), within))
+                .text();
+    }
+
+    @Test
+    void aRequestPassesOverADeadAddressAndKeepsTheName() throws Exception {
+        start(HttpServer.create(HERE, 0));
+        first.lose();
+
+        assertThat(put("http://localhost", AMPLE)).isEqualTo("localhost:" + first.port() + "/key=1");
+        assertThat(callers).hasSize(1);
+
+        var withoutPath = URI.create("http://localhost:" + first.port());
+        assertThat(http.send(Http.Request.bodiless("GET", withoutPath, Map.of(), AMPLE))
+                        .text())
+                .endsWith("/");
+    }
+
+    @Test
+    void anAddressThatDiesUnderAnOpenConnectionCostsOneAttempt() throws Exception {
+        start(HttpServer.create(HERE, 0));
+        put("http://localhost", AMPLE);
+        first.lose();
+
+        assertThatThrownBy(() -> put("http://localhost", Duration.ofMillis(100)))
+                .isInstanceOf(SocketTimeoutException.class);
+        http.renewConnections();
+
+        assertThat(put("http://localhost", AMPLE)).endsWith("/key=1");
+    }
+
+    @Test
+    void aConnectionIsUsedAgainUntilItIsRenewed() throws Exception {
+        start(HttpServer.create(HERE, 0));
+        var single = new JdkHttp(Map.of());
+        var get = Http.Request.bodiless("GET", URI.create("http://127.0.0.1:" + first.port()), Map.of(), AMPLE);
+
+        single.send(get);
+        single.send(get);
+        single.renewConnections();
+        single.send(get);
+
+        assertThat(callers.get(1)).isEqualTo(callers.get(0)).isNotEqualTo(callers.get(2));
+    }
+
+    @Test
+    void aProxyHasSeveralAddressesToo() throws Exception {
+        start(HttpServer.create(HERE, 0));
+        first.lose();
+
+        var answer = client(Map.of("http_proxy", "localhost:" + first.port()))
+                .send(Http.Request.bodiless("GET", URI.create("http://s3.invalid/key"), Map.of(), AMPLE));
+
+        assertThat(answer.text()).isEqualTo("s3.invalid/key");
+    }
+
+    @Test
+    void withoutAnyAddressTheRequestFails() throws Exception {
+        start(HttpServer.create(HERE, 0));
+        var refusing = new Addresses(_ -> List.of(HERE.getAddress(), InetAddress.ofLiteral("127.0.0.5")));
+
+        assertThatThrownBy(() -> refusing.choose("localhost", first.port(), AMPLE))
+                .isInstanceOf(ConnectException.class);
+    }
+
+    @Test
+    @Tag("ci")
+    void tlsVerifiesTheNameAndNotTheAddress(@TempDir Path directory) throws Exception {
+        var context = contextFor("dns:s3.invalid,ip:127.0.0.3", directory.resolve("server.p12"));
+        var secure = HttpsServer.create(HERE, 0);
+        secure.setHttpsConfigurator(new HttpsConfigurator(context));
+        start(secure);
+        first.lose();
+        var usual = HttpsURLConnection.getDefaultSSLSocketFactory();
+        HttpsURLConnection.setDefaultSSLSocketFactory(context.getSocketFactory());
+        try {
+            assertThat(put("https://s3.invalid", AMPLE)).isEqualTo("s3.invalid:" + first.port() + "/key=1");
+            put("https://s3.invalid", AMPLE);
+            assertThat(callers).as("one connection").containsOnly(callers.getFirst());
+            assertThatThrownBy(() -> put("https://other.invalid", AMPLE)).isInstanceOf(SSLHandshakeException.class);
+        } finally {
+            HttpsURLConnection.setDefaultSSLSocketFactory(usual);
+        }
+    }
+
+    /** Has a certificate for these names, and trusts it. */
+    private static SSLContext contextFor(String names, Path file) throws Exception {
+        var keytool = Path.of(Objects.requireNonNull(System.getProperty("java.home")), "bin", "keytool");
+        var made = new ProcessBuilder(
+                        keytool.toString(),
+                        "-genkeypair",
+                        "-keyalg",
+                        "EC",
+                        "-dname",
+                        "CN=server",
+                        "-ext",
+                        "san=" + names,
+                        "-storepass",
+                        "password",
+                        "-keystore",
+                        file.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        assertThat(made.start().waitFor()).isZero();
+        var password = "password".toCharArray();
+        var store = KeyStore.getInstance(file.toFile(), password);
+        var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(store, password);
+        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        var context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
+    }
+}
