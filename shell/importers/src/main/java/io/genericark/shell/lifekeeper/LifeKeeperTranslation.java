@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  * gen/app               a kit of its own scripts, with id and info string
  * comm/ip               ip-address
  * gen/filesys           filesystem, whose device a person adds; it stands for its disks, too
+ * ec2, route53          {@link AwsResources}
  * other types           commands to complete
  * priorities            nodes and priorities
  * dependencies          resource depend
@@ -29,7 +30,6 @@ import java.util.regex.Pattern;
  * </pre>
  */
 public final class LifeKeeperTranslation {
-    private static final Pattern SEPARATORS = Pattern.compile("[\\s\\p{Cntrl}]+");
     private static final Pattern HEX_MASK = Pattern.compile("f[0-9a-f]{7}", Pattern.CASE_INSENSITIVE);
     private static final Set<String> DISKS = Set.of("scsi/device", "scsi/disk", "scsi/hostadp");
     private static final String FILESYSTEM = "filesystem";
@@ -50,6 +50,7 @@ public final class LifeKeeperTranslation {
 
     private final StatusDisplay display;
     private final Draft draft;
+    private final AwsResources aws;
     /** The name here of each machine. */
     private final Map<String, String> nodes;
 
@@ -58,6 +59,7 @@ public final class LifeKeeperTranslation {
     private LifeKeeperTranslation(StatusDisplay display) {
         this.display = display;
         draft = new Draft(display.resources.keySet());
+        aws = new AwsResources(display, draft);
         var lines = new LinkedHashMap<>(Map.of(display.machine(), 1));
         for (var listed : display.resources.values()) {
             listed.machines.values().forEach(machine -> lines.putIfAbsent(machine, listed.line));
@@ -81,17 +83,26 @@ public final class LifeKeeperTranslation {
                                         + " on LifeKeeper, with all that needs it. It cannot be migrated: there is no kit for HANA system replication"));
             } else if (DISKS.contains(listed.type)) {
                 draft.remark(listed.line, listed.tag + " of type " + listed.type + ": disks are not resources here");
+            } else if (aws.isOwnAddress(listed)) {
+                draft.remark(listed.line, listed.tag + " is each node's own address, which needs no resource here");
             } else {
                 translated.put(listed, create(listed));
             }
         }
         translated.forEach(this::depend);
+        display.resources.values().stream().filter(aws::isOwnAddress).forEach(this::bridge);
         translated.forEach(this::place);
         display.settings.translate(draft, display.machine(), nodes);
         return draft.finish();
     }
 
     private TranslatedResource create(ListedResource listed) {
+        if (AwsResources.isEc2(listed)) {
+            return aws.ec2(listed);
+        }
+        if (AwsResources.isRoute53(listed)) {
+            return aws.route53(listed);
+        }
         return switch (listed.type) {
             case "gen/app" -> application(listed);
             case "comm/ip" -> address(listed);
@@ -133,32 +144,57 @@ public final class LifeKeeperTranslation {
         return resource;
     }
 
-    /** Translates an IP resource. Its info string has the machine, its interface, the address, and the mask in hexadecimal digits. */
+    /** Translates an IP resource, whose info string has the mask in hexadecimal digits. */
     private TranslatedResource address(ListedResource listed) {
         var resource = draft.add(listed.tag, "ip-address", listed.line);
-        var address = listed.id.replaceFirst("^IP-", "");
-        var words = List.of(SEPARATORS.split(listed.info, -1));
-        var prefix = words.stream()
+        var address = listed.address();
+        var prefix = listed.infoWords().stream()
                 .filter(word -> HEX_MASK.matcher(word).matches() && !address.contains(":"))
                 .map(mask -> Long.bitCount(Long.parseLong(mask, 16)))
                 .findFirst();
         resource.parameters.put("ip", address + prefix.map(bits -> "/" + bits).orElse(""));
-        var at = words.indexOf(address);
-        if (at < 2) {
+        var link = listed.link();
+        var isRouted = aws.isRouted(listed);
+        if (link.isEmpty()) {
             draft.remark(listed.line, "the interface of " + resource.tag + " is not in its info string");
-        } else if (prefix.orElse(0) == HOST_PREFIX) {
+        } else if (isRouted || prefix.orElse(0) == HOST_PREFIX) {
             // interface=auto needs a subnet
-            resource.parameters.put("interface", words.get(at - 1));
-            draft.remark(listed.line, resource.tag + " uses " + words.get(at - 1) + " on the other nodes, too");
+            resource.parameters.put("interface", link.get());
+            draft.remark(listed.line, resource.tag + " uses " + link.get() + " on the other nodes, too");
         } else {
-            resource.parameters.put(node(display.machine()) + "/interface", words.get(at - 1));
+            resource.parameters.put(node(display.machine()) + "/interface", link.get());
+        }
+        if (isRouted) { // routes move the address, not ARP
+            resource.parameters.put("duplicate-check", "false");
+            resource.parameters.put("announce", "0");
         }
         return resource;
+    }
+
+    /** Keeps together what only this address has connected. The DNS record takes its place. */
+    private void bridge(ListedResource ownAddress) {
+        var parents = translated.entrySet().stream()
+                .filter(each -> each.getKey().children.contains(ownAddress.tag))
+                .toList();
+        var record = parents.stream()
+                .filter(each -> AwsResources.isRoute53(each.getKey()))
+                .findFirst()
+                .orElseThrow()
+                .getValue();
+        depend(ownAddress, record);
+        for (var parent : parents) {
+            if (!draft.dependencies.hierarchy(record).contains(parent.getValue())) {
+                draft.dependencies.add(parent.getValue(), record);
+            }
+        }
     }
 
     private void depend(ListedResource listed, TranslatedResource parent) {
         for (var tag : listed.children) {
             var child = display.resources.get(tag);
+            if (child != null && aws.isOwnAddress(child)) {
+                continue;
+            }
             var resource = child == null ? null : translated.get(child);
             if (resource != null) {
                 draft.dependencies.add(parent, resource);

@@ -15,6 +15,11 @@ public record Step(int line, String text, Kind kind) {
         return new Step(line, text, Kind.SETUP);
     }
 
+    /** Lets the nodes make the calls of this AWS kit. */
+    public static Step permissions(int line, String kit) {
+        return setup(line, "Give the instances' IAM role the policy that this command prints: ark kit iam " + kit);
+    }
+
     public static Step review(int line, String text) {
         return new Step(line, text, Kind.REVIEW);
     }

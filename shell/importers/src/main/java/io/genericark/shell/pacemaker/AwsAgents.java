@@ -112,11 +112,7 @@ final class AwsAgents {
         var first = cib.draft.resources().stream()
                 .filter(each -> each.kit.equals(resource.kit))
                 .findFirst();
-        cib.draft.step(Step.setup(first.orElse(resource).line, permissions(resource.kit)));
-    }
-
-    static String permissions(String kit) {
-        return "Give the instances' IAM role the policy that this command prints: ark kit iam " + kit;
+        cib.draft.step(Step.permissions(first.orElse(resource).line, resource.kit));
     }
 
     private TranslatedResource add(String kit) {

@@ -239,7 +239,7 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
                 .anyMatch(device -> Cib.isFalse(device.get("skip_os_shutdown").orElse("")))) {
             command.next().word("skip-os-shutdown=false");
         }
-        cib.draft.step(Step.setup(line(devices), AwsAgents.permissions(FenceDevice.EC2)));
+        cib.draft.step(Step.permissions(line(devices), FenceDevice.EC2));
         if (!isComplete) {
             cib.draft.holdAll(line(devices), "Add the id of each node's EC2 instance to cluster set fencing");
         }
