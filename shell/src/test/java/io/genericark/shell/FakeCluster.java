@@ -282,6 +282,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.Logs logs -> LogSamples.lines(logs);
             case AdminRequest.Audit audit -> LogSamples.audit(audit);
             case AdminRequest.Measurements asked -> LogSamples.measurements(asked);
+            case AdminRequest.DrillRecording _ -> new AdminReply.RecordedDrill("", List.of());
             case AdminRequest.Checks(NodeId node) -> checks(node);
             case AdminRequest.Repair repair -> {
                 onRepair.run();

@@ -3,6 +3,7 @@ package io.genericark.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.aws.calls.MeasuredCall;
+import io.genericark.aws.calls.MeasuredCall.Use;
 import io.genericark.core.NodeId;
 import io.genericark.core.Timing;
 import io.genericark.core.state.FencingMode;
@@ -12,6 +13,7 @@ import io.genericark.shell.view.NodeRegions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -57,11 +59,13 @@ class RegionsTest {
     @Test
     void allReadsOfAnotherRegionShareOneLimit() {
         var calls = List.of(
-                new MeasuredCall("DescribeVpcs", "own", 1, 0, 10, 3_000, List.of()),
-                new MeasuredCall("DescribeVpcs", "far", 1, 0, 900, 3_000, List.of()),
-                new MeasuredCall("DescribeRouteTables", "far", 1, 0, 800, 3_000, List.of()),
-                new MeasuredCall("SearchTransitGatewayRoutes", "far", 1, 900, 900, 3_000, List.of()),
-                new MeasuredCall("ReplaceRoute (dry run)", "far", 1, 1_800, 900, 1_000, List.of()));
+                new MeasuredCall("DescribeVpcs", Use.READ, "own", 1, 0, 10, 3_000, "", Set.of(), List.of()),
+                new MeasuredCall("DescribeVpcs", Use.READ, "far", 1, 0, 900, 3_000, "", Set.of(), List.of()),
+                new MeasuredCall("DescribeRouteTables", Use.READ, "far", 1, 0, 800, 3_000, "", Set.of(), List.of()),
+                new MeasuredCall(
+                        "SearchTransitGatewayRoutes", Use.READ, "far", 1, 900, 900, 3_000, "", Set.of(), List.of()),
+                new MeasuredCall(
+                        "ReplaceRoute (dry run)", Use.DRY_RUN, "far", 1, 1_800, 900, 1_000, "", Set.of(), List.of()));
 
         assertThat(CallRow.ofOtherRegions("kit", calls, Optional.of("own")))
                 .containsExactly(new CallRow("kit", "all reads", "far", 3, 0, 1_800, 3_000, List.of()))

@@ -79,6 +79,12 @@ public sealed interface AdminReply {
 
     record Measured(Delays delays) implements AdminReply {}
 
+    /** @param awsCalls the text of the file in which the kit-host records its calls to AWS */
+    record RecordedDrill(String awsCalls, List<Gap> gaps) implements AdminReply {
+        /** A time without an answer to the probe, which ended at this wall-clock time. */
+        public record Gap(long endMillis, long millis) {}
+    }
+
     record Checked(SortedMap<Tag, NodeReport.LocalReport> resources) implements AdminReply {}
 
     /** @param pending the resources whose rehearsal was asked for and has not ended */

@@ -106,6 +106,9 @@ public sealed interface AdminRequest {
     /** The worst delays that a node has measured since then. */
     record Measurements(NodeId node, long sinceMillis) implements ToNode {}
 
+    /** What a node has recorded during the drill with this id. */
+    record DrillRecording(NodeId node, long drill) implements ToNode {}
+
     /** How the resources of a node are, and when it checked them. */
     record Checks(NodeId node) implements ToNode {}
 

@@ -59,6 +59,7 @@ final class Convergence<S, T extends Change> {
     private final Deadline deadline;
     private final Semaphore underWay;
     private final Set<Step> awaited = new HashSet<>();
+    private final ReadBacks readBacks = new ReadBacks();
     private int checksAfterWriting;
     private boolean allWritten;
     private boolean waitFollows;
@@ -125,6 +126,7 @@ final class Convergence<S, T extends Change> {
             }
             plan = next.get();
         }
+        readBacks.end();
         finish(plan);
     }
 
@@ -265,6 +267,7 @@ final class Convergence<S, T extends Change> {
         S seen = kit.read(ctx, limit, written ? kit::observeWritten : observer);
         lastSeen = seen;
         Reconciliation<T> plan = planner.plan(ctx.parameters(), seen);
+        readBacks.read(plan);
         if (takesOver && !written && plan.obstacles().isEmpty()) {
             plan = plan.after(plan.rewrites().stream()
                     .filter(change -> !attempts.isWritten(targetOf(change)))
@@ -371,6 +374,7 @@ final class Convergence<S, T extends Change> {
         } finally {
             underWay.release();
         }
+        readBacks.written(change);
         Step step = change.step();
         ctx.log().info("{}: {} ({})", step.target(), step.change(), step.why());
     }

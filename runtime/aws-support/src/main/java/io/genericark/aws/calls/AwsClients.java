@@ -2,8 +2,8 @@ package io.genericark.aws.calls;
 
 import io.genericark.api.KitException;
 import io.genericark.api.Preflight.Finding;
+import io.genericark.aws.calls.MeasuredCall.Use;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -57,13 +57,6 @@ public final class AwsClients implements AutoCloseable {
     private record RoleKey(String region, Role role) {}
 
     private record Key(Class<?> service, Place place, Use use) {}
-
-    /** What the calls of a client do. */
-    private enum Use {
-        READ,
-        WRITE,
-        TRY
-    }
 
     private final Map<Key, SdkAutoCloseable> clients = new ConcurrentHashMap<>();
     private final Map<RoleKey, RoleCredentials> roles = new ConcurrentHashMap<>();
@@ -134,7 +127,7 @@ public final class AwsClients implements AutoCloseable {
     /** The client for dry runs: EC2 checks each call but changes nothing. A call without a dry run is not sent. */
     public <B extends AwsSyncClientBuilder<B, C> & AwsClientBuilder<B, C>, C extends SdkAutoCloseable> C trier(
             Class<C> service, Supplier<B> builder, Place place) {
-        return client(new Key(service, place, Use.TRY), service, builder, AwsRetryStrategy.doNotRetry());
+        return client(new Key(service, place, Use.DRY_RUN), service, builder, AwsRetryStrategy.doNotRetry());
     }
 
     KmsApi kms(Place place) {
@@ -178,12 +171,12 @@ public final class AwsClients implements AutoCloseable {
             B builder, Key key, RetryStrategy retries) {
         Place place = key.place();
         ClientOverrideConfiguration.Builder overrides = overrides(retries);
-        if (key.use() == Use.TRY) {
+        if (key.use() == Use.DRY_RUN) {
             overrides.addExecutionInterceptor(new DryRuns.Only());
         }
         place.endpoint().ifPresent(builder::endpointOverride);
         overrides.addExecutionInterceptor(new KeySource.Marker(credentialsOf(place)));
-        return prepared(builder, place.region(), overrides)
+        return prepared(builder, place.region(), key.use(), overrides)
                 .credentialsProvider(credentialsOf(place))
                 .build();
     }
@@ -200,14 +193,13 @@ public final class AwsClients implements AutoCloseable {
         return new RoleCredentials(
                 key.role(),
                 key.region(),
-                prepared(StsClient.builder(), key.region(), overrides).credentialsProvider(credentials));
+                prepared(StsClient.builder(), key.region(), Use.READ, overrides).credentialsProvider(credentials));
     }
 
     private <B extends AwsSyncClientBuilder<B, C> & AwsClientBuilder<B, C>, C> B prepared(
-            B builder, String region, ClientOverrideConfiguration.Builder overrides) {
-        String calls = System.getProperty(MeasuredCall.FILE_PROPERTY);
-        if (calls != null && http instanceof ProxiedHttpClient) { // the calls of a warm-up go nowhere
-            overrides.addExecutionInterceptor(new CallRecorder(Path.of(calls)));
+            B builder, String region, Use use, ClientOverrideConfiguration.Builder overrides) {
+        if (http instanceof ProxiedHttpClient) { // the calls of a warm-up go nowhere
+            CallFile.ofThisProcess().ifPresent(file -> overrides.addExecutionInterceptor(new CallRecorder(file, use)));
         }
         return builder.region(Region.of(region))
                 .overrideConfiguration(overrides.build())

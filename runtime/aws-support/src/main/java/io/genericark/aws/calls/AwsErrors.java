@@ -207,8 +207,11 @@ public final class AwsErrors {
 
     /** Whether a failure is only throttling, which passes by itself. */
     public static boolean isThrottled(KitException failure) {
-        return failure.getCause() instanceof AwsServiceException error
-                && (THROTTLED.contains(codeOf(error)) || reportsThrottling(error));
+        return failure.getCause() instanceof AwsServiceException error && isThrottled(error);
+    }
+
+    static boolean isThrottled(AwsServiceException error) {
+        return THROTTLED.contains(codeOf(error)) || reportsThrottling(error);
     }
 
     /**

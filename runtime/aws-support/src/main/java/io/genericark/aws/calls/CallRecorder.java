@@ -1,17 +1,17 @@
 package io.genericark.aws.calls;
 
-import java.io.FileOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.genericark.aws.calls.MeasuredCall.Anomaly;
+import io.genericark.aws.calls.MeasuredCall.Use;
 import java.lang.reflect.Method;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +19,15 @@ import software.amazon.awssdk.awscore.AwsExecutionAttribute;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.SdkPojo;
 import software.amazon.awssdk.core.SdkRequest;
+import software.amazon.awssdk.core.exception.AbortedException;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.core.interceptor.SdkExecutionAttribute;
 
-/** Appends each call of a client to a file, as a {@link MeasuredCall}. Thread-safe. */
+/** Appends each call of a client to a {@link CallFile}, while that exists. Thread-safe. */
 final class CallRecorder implements ExecutionInterceptor {
 
     private static final String TOKEN = "NextToken";
@@ -33,91 +35,175 @@ final class CallRecorder implements ExecutionInterceptor {
     /** A value that is not reported as unknown: EC2 documents this state, although its API model lacks it. */
     private static final String DOCUMENTED = "InternetGatewayAttachment.state = available";
 
-    private static final ExecutionAttribute<Long> BEGAN = new ExecutionAttribute<>("io.genericark.aws.Began");
-    private static final ExecutionAttribute<List<String>> ATTEMPTS =
-            new ExecutionAttribute<>("io.genericark.aws.Attempts");
+    private static final int NO_ANSWER = 0;
+    /** The statuses with which the services throttle. The SDK repeats a call after a 400 only for that reason, or for a wrong clock. */
+    private static final Set<Integer> THROTTLING = Set.of(400, 429, 503);
 
-    private final Path file;
+    private static final ExecutionAttribute<Measurement> MEASUREMENT =
+            new ExecutionAttribute<>("io.genericark.aws.Measurement");
+
+    /** The getters of each class of the SDK that have a twin for the raw value. Finding them is slow, and a takeover waits meanwhile. */
+    private static final ClassValue<List<String>> ENUM_GETTERS = new ClassValue<>() {
+        @Override
+        protected List<String> computeValue(Class<?> type) {
+            return Stream.of(type.getMethods())
+                    .map(Method::getName)
+                    .filter(name -> name.endsWith(RAW))
+                    .map(name -> name.substring(0, name.length() - RAW.length()))
+                    .toList();
+        }
+    };
+
+    private final CallFile file;
+    private final Use use;
     private final Map<String, Integer> pageOfToken = new ConcurrentHashMap<>();
 
-    CallRecorder(Path file) {
+    /** A call that is being recorded. For the thread of that call. */
+    private static final class Measurement {
+        final long beganMillis = System.currentTimeMillis();
+        final long beganNanos = System.nanoTime();
+        /** The status of each attempt. */
+        final List<Integer> attempts = new ArrayList<>();
+
+        final Set<Anomaly> anomalies = EnumSet.noneOf(Anomaly.class);
+
+        long millis() {
+            return Duration.ofNanos(System.nanoTime() - beganNanos).toMillis();
+        }
+    }
+
+    /** @param use what the calls of this client do */
+    CallRecorder(CallFile file, Use use) {
         this.file = file;
+        this.use = use;
     }
 
     @Override
     public void beforeExecution(Context.BeforeExecution context, ExecutionAttributes attributes) {
-        attributes.putAttribute(BEGAN, System.nanoTime()).putAttribute(ATTEMPTS, new ArrayList<>());
+        if (file.isWanted()) {
+            attributes.putAttribute(MEASUREMENT, new Measurement());
+        }
     }
 
     @Override
     public void beforeTransmission(Context.BeforeTransmission context, ExecutionAttributes attributes) {
-        attributes.getAttribute(ATTEMPTS).add("no answer");
+        attributes.getOptionalAttribute(MEASUREMENT).ifPresent(call -> call.attempts.add(NO_ANSWER));
     }
 
     @Override
     public void afterTransmission(Context.AfterTransmission context, ExecutionAttributes attributes) {
-        List<String> attempts = attributes.getAttribute(ATTEMPTS);
-        attempts.set(attempts.size() - 1, "HTTP " + context.httpResponse().statusCode());
+        attributes
+                .getOptionalAttribute(MEASUREMENT)
+                .ifPresent(call -> call.attempts.set(
+                        call.attempts.size() - 1, context.httpResponse().statusCode()));
     }
 
     @Override
     public void afterExecution(Context.AfterExecution context, ExecutionAttributes attributes) {
-        SdkRequest request = context.request();
-        context.response()
-                .getValueForField(TOKEN, String.class)
-                .ifPresent(next -> pageOfToken.put(next, page(request) + 1));
-        append(
-                request,
-                attributes,
-                isDryRun(request)
-                        ? Stream.of("answered as a real call")
-                        : Stream.of(context.response()).flatMap(CallRecorder::unknownValues));
+        attributes.getOptionalAttribute(MEASUREMENT).ifPresent(call -> {
+            SdkRequest request = context.request();
+            context.response()
+                    .getValueForField(TOKEN, String.class)
+                    .ifPresent(next -> pageOfToken.put(next, page(request) + 1));
+            List<String> unexpected = isDryRun(request)
+                    ? List.of("answered as a real call")
+                    : unknownValues(context.response()).toList();
+            if (!unexpected.isEmpty()) {
+                call.anomalies.add(isDryRun(request) ? Anomaly.PERFORMED : Anomaly.UNKNOWN_VALUE);
+            }
+            append(request, attributes, call, describe(context.httpResponse().statusCode()), unexpected);
+        });
     }
 
+    /** The message of a failure is left out, because it names accounts and resources. */
     @Override
     public void onExecutionFailure(Context.FailedExecution context, ExecutionAttributes attributes) {
-        append(context.request(), attributes, describe(context.exception()).stream());
+        attributes.getOptionalAttribute(MEASUREMENT).ifPresent(call -> {
+            SdkRequest request = context.request();
+            Throwable failure = context.exception();
+            if (failure instanceof AwsServiceException answer && answer.awsErrorDetails() != null) {
+                String error =
+                        Objects.requireNonNullElse(answer.awsErrorDetails().errorCode(), "without a code");
+                String code = describe(answer.statusCode()) + " " + error;
+                anomaly(answer).ifPresent(call.anomalies::add);
+                append(
+                        request,
+                        attributes,
+                        call,
+                        code,
+                        error.equals(DryRuns.WOULD_SUCCEED) ? List.of() : List.of(code));
+                return;
+            }
+            // A move cancels the checks that it finds running, which says nothing about AWS.
+            boolean isCancelled = failure instanceof AbortedException && 2 * call.millis() < limitMillis(request);
+            if (!isCancelled && !call.attempts.isEmpty()) {
+                call.anomalies.add(Anomaly.UNANSWERED);
+            }
+            Throwable cause = failure instanceof ApiCallTimeoutException || failure instanceof AbortedException
+                    ? failure
+                    : Objects.requireNonNullElse(failure.getCause(), failure);
+            String code = cause.getClass().getSimpleName();
+            append(request, attributes, call, code, List.of(code));
+        });
     }
 
-    /**
-     * Describes a failure by its status and code, or its class; empty for a successful dry run. The message is left out,
-     * because it names accounts and resources.
-     */
-    private static Optional<String> describe(Throwable failure) {
-        if (failure instanceof AwsServiceException answer && answer.awsErrorDetails() != null) {
-            String code = Objects.requireNonNullElse(answer.awsErrorDetails().errorCode(), "without a code");
-            return code.equals(DryRuns.WOULD_SUCCEED)
-                    ? Optional.empty()
-                    : Optional.of("HTTP " + answer.statusCode() + " " + code);
+    private static Optional<Anomaly> anomaly(AwsServiceException answer) {
+        if (AwsErrors.isThrottled(answer)) {
+            return Optional.of(Anomaly.THROTTLED);
         }
-        return Optional.of(Objects.requireNonNullElse(failure.getCause(), failure)
-                .getClass()
-                .getSimpleName());
+        if (answer.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+            return Optional.of(Anomaly.DENIED);
+        }
+        return Optional.of(Anomaly.SERVER_ERROR)
+                .filter(_ -> answer.statusCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR);
     }
 
-    private void append(SdkRequest request, ExecutionAttributes attributes, Stream<String> unexpected) {
-        List<String> attempts = attributes.getAttribute(ATTEMPTS);
-        Stream<String> repeated =
-                attempts.stream().limit(Math.max(0, attempts.size() - 1)).map(it -> "repeated after " + it);
-        MeasuredCall call = new MeasuredCall(
-                attributes.getAttribute(SdkExecutionAttribute.OPERATION_NAME)
-                        + (isDryRun(request) ? MeasuredCall.DRY_RUN : ""),
-                attributes.getAttribute(AwsExecutionAttribute.AWS_REGION).id(),
-                page(request),
-                Duration.ofNanos(attributes.getAttribute(BEGAN)).toMillis(),
-                Duration.ofNanos(System.nanoTime() - attributes.getAttribute(BEGAN))
-                        .toMillis(),
-                request.overrideConfiguration()
-                        .flatMap(it -> it.apiCallTimeout())
-                        .orElse(Duration.ZERO)
-                        .toMillis(),
-                Stream.concat(repeated, unexpected).distinct().toList());
-        // unlike a channel, this stream also writes for a thread that a timeout has interrupted
-        try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
-            out.write(call.line().getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** Why the SDK has repeated a call. It shows only the status of such an attempt. */
+    private static Anomaly ofRepeated(int status) {
+        if (status == NO_ANSWER) {
+            return Anomaly.UNANSWERED;
         }
+        return THROTTLING.contains(status) ? Anomaly.THROTTLED : Anomaly.SERVER_ERROR;
+    }
+
+    private static String describe(int status) {
+        return status == NO_ANSWER ? "no answer" : "HTTP " + status;
+    }
+
+    private void append(
+            SdkRequest request,
+            ExecutionAttributes attributes,
+            Measurement call,
+            String code,
+            List<String> unexpected) {
+        List<Integer> repeated = call.attempts.subList(0, Math.max(0, call.attempts.size() - 1));
+        repeated.forEach(status -> call.anomalies.add(ofRepeated(status)));
+        file.append(new MeasuredCall(
+                        attributes.getAttribute(SdkExecutionAttribute.OPERATION_NAME)
+                                + (isDryRun(request) ? MeasuredCall.DRY_RUN : ""),
+                        isDryRun(request) ? Use.DRY_RUN : use,
+                        attributes
+                                .getAttribute(AwsExecutionAttribute.AWS_REGION)
+                                .id(),
+                        page(request),
+                        call.beganMillis,
+                        call.millis(),
+                        limitMillis(request),
+                        code,
+                        call.anomalies,
+                        Stream.concat(
+                                        repeated.stream().map(status -> "repeated after " + describe(status)),
+                                        unexpected.stream())
+                                .distinct()
+                                .toList())
+                .line());
+    }
+
+    private static long limitMillis(SdkRequest request) {
+        return request.overrideConfiguration()
+                .flatMap(it -> it.apiCallTimeout())
+                .orElse(Duration.ZERO)
+                .toMillis();
     }
 
     private int page(SdkRequest request) {
@@ -139,10 +225,7 @@ final class CallRecorder implements ExecutionInterceptor {
             return Stream.empty();
         }
         return Stream.concat(
-                Stream.of(pojo.getClass().getMethods())
-                        .map(Method::getName)
-                        .filter(name -> name.endsWith(RAW))
-                        .map(name -> name.substring(0, name.length() - RAW.length()))
+                ENUM_GETTERS.get(pojo.getClass()).stream()
                         .filter(name -> get(pojo, name) instanceof Enum<?> value
                                 && value.name().equals("UNKNOWN_TO_SDK_VERSION"))
                         .map(name -> pojo.getClass().getSimpleName() + "." + name + " = " + get(pojo, name + RAW))

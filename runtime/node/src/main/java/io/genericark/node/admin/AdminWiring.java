@@ -5,6 +5,7 @@ import io.genericark.admin.AdminRequest;
 import io.genericark.admin.AdminServer;
 import io.genericark.history.HistoryRecorder;
 import io.genericark.node.checks.ChecksWiring;
+import io.genericark.node.common.DrillRecord;
 import io.genericark.node.common.NodeContext;
 import io.genericark.node.common.WarmUp;
 import io.genericark.node.files.DiffMonitor;
@@ -39,6 +40,7 @@ public record AdminWiring(
                 checks.probes());
         var answers = new OwnAnswers(
                 logs,
+                new DrillRecord(settings.runDir()),
                 checks.readiness(),
                 monitoring::report,
                 node.events()::post,

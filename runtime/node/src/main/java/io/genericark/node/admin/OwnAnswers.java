@@ -5,6 +5,7 @@ import io.genericark.admin.AdminRequest;
 import io.genericark.admin.NodeReport;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.node.checks.ReadinessScheduler;
+import io.genericark.node.common.DrillRecord;
 import io.genericark.node.files.DiffMonitor;
 import io.genericark.node.kits.PushedKits;
 import io.genericark.node.plugins.PluginService;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
  */
 record OwnAnswers(
         NodeLogs logs,
+        DrillRecord drill,
         ReadinessScheduler readiness,
         Supplier<NodeReport> report,
         Consumer<NodeEvent> events,
@@ -32,6 +34,7 @@ record OwnAnswers(
             case AdminRequest.Logs asked -> logs.lines(asked);
             case AdminRequest.Audit asked -> logs.audit(asked);
             case AdminRequest.Measurements asked -> logs.measurements(asked);
+            case AdminRequest.DrillRecording asked -> drill.read(asked.drill());
             case AdminRequest.KitEdits asked -> pushed.edits(asked);
             case AdminRequest.Checks _ -> checks();
             case AdminRequest.Rehearse asked -> readiness.rehearse(asked.tags());

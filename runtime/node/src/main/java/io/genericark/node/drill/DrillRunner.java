@@ -15,6 +15,7 @@ import io.genericark.core.node.NodeView;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.node.checks.ReadinessScheduler;
+import io.genericark.node.common.DrillRecord;
 import io.genericark.node.common.InjectedCut;
 import io.genericark.node.common.NodeContext;
 import io.genericark.node.common.NodeLog;
@@ -24,6 +25,7 @@ import io.genericark.process.Services;
 import io.genericark.process.Signals;
 import io.genericark.systemd.OwnUnit;
 import io.genericark.systemd.Systemctl;
+import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,6 +53,7 @@ public final class DrillRunner implements AutoCloseable {
     private final NodeExecutor executor;
     private final Ports.Store store;
     private final ReadinessScheduler readiness;
+    private final DrillRecord record;
     private final DrillAgent agent = new DrillAgent();
     private final Semaphore news = new Semaphore(0);
     private final Thread thread = Thread.ofPlatform().name("drills").daemon().unstarted(this::run);
@@ -72,6 +75,7 @@ public final class DrillRunner implements AutoCloseable {
         this.executor = executor;
         this.store = store;
         this.readiness = readiness;
+        record = new DrillRecord(node.settings().runDir());
     }
 
     public static void open(
@@ -91,6 +95,7 @@ public final class DrillRunner implements AutoCloseable {
 
     private void run() {
         try {
+            write(record::end); // of a drill during which this node has died
             while (true) {
                 tick();
                 var drills = node.state().drills();
@@ -114,6 +119,7 @@ public final class DrillRunner implements AutoCloseable {
             follow(now);
             if (probe != null) {
                 probe.drainTo(meter);
+                probe.drainGaps().forEach(gap -> write(() -> record.add(gap)));
             }
             var clocks = node.clocks();
             agent.step(now, machine, meter, clocks.wallMillis(), clocks.bootNanos())
@@ -126,17 +132,33 @@ public final class DrillRunner implements AutoCloseable {
     /** A node that replays its log runs no probe of a drill that is over. */
     private void follow(NodeView now) {
         var run = now.cluster().drills().running();
-        if (run == null || run.drill().id() != id) {
+        if (id != 0 && (run == null || run.drill().id() != id)) {
             stopProbe();
+            write(record::end);
             id = 0;
         }
         if (run != null && id == 0 && now.isCurrent()) {
             id = run.drill().id();
+            write(() -> record.begin(id));
             machine = examine(now.cluster(), run);
             meter = new OutageMeter();
             if (node.self().equals(run.plan().from()) && run.plan().probe().exists()) {
                 probe = new ProbeLoop(run.plan().probe(), node.clocks()::bootNanos);
             }
+        }
+    }
+
+    /** A change of the {@link DrillRecord}. */
+    private interface Recording {
+        void run() throws IOException;
+    }
+
+    /** The drill goes on without its record. */
+    private static void write(Recording recording) {
+        try {
+            recording.run();
+        } catch (IOException e) {
+            LOG.warn("the record of the drill is incomplete: {}", e.toString());
         }
     }
 

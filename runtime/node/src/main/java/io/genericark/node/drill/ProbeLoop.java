@@ -1,5 +1,6 @@
 package io.genericark.node.drill;
 
+import io.genericark.admin.AdminReply.RecordedDrill.Gap;
 import io.genericark.core.drill.Probe;
 import io.genericark.core.drill.agent.OutageMeter;
 import io.genericark.process.CommandRun;
@@ -14,6 +15,9 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -31,11 +35,17 @@ final class ProbeLoop implements AutoCloseable {
     private static final int COMMAND_SECONDS = 5;
     private static final int LONGEST_REASON = 300;
 
+    /** A shorter time between two answers is the probe's own pace. */
+    private static final Duration SHORTEST_GAP = Duration.ofMillis(4 * EVERY_MILLIS);
+
     private final Probe probe;
     private final LongSupplier bootNanos;
     private final Queue<Consumer<OutageMeter>> results = new ArrayDeque<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("probe").daemon().factory());
+
+    private final List<Gap> gaps = new ArrayList<>();
+    private OptionalLong lastAnswer = OptionalLong.empty();
 
     ProbeLoop(Probe probe, LongSupplier bootNanos) {
         this.probe = probe;
@@ -49,6 +59,13 @@ final class ProbeLoop implements AutoCloseable {
     synchronized void drainTo(OutageMeter meter) {
         results.forEach(result -> result.accept(meter));
         results.clear();
+    }
+
+    /** Hands over the gaps between answers that have ended since the last call. */
+    synchronized List<Gap> drainGaps() {
+        var ended = List.copyOf(gaps);
+        gaps.clear();
+        return ended;
     }
 
     private void request() {
@@ -74,6 +91,11 @@ final class ProbeLoop implements AutoCloseable {
     private synchronized void answered(long sent) {
         var now = bootNanos.getAsLong();
         results.add(meter -> meter.answered(sent, now));
+        var gap = Duration.ofNanos(now - lastAnswer.orElse(now));
+        if (gap.compareTo(SHORTEST_GAP) >= 0) {
+            gaps.add(new Gap(System.currentTimeMillis(), gap.toMillis()));
+        }
+        lastAnswer = OptionalLong.of(now);
     }
 
     private synchronized void failed(long sent, String why) {

@@ -6,6 +6,7 @@ import io.genericark.kitclient.protocol.AdapterSettings;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.PeerNode;
 import io.genericark.kitclient.protocol.ScriptDirectories;
+import io.genericark.node.common.DrillRecord;
 import io.genericark.node.common.NodeSettings;
 import io.genericark.process.ProcessMarker;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class ChildProcessSettings {
 
     static KitHostLaunch kitHost(NodeSettings settings) {
         return KitHostLaunch.ofThisJvm(host(settings), new ProcessMarker("ARK_GUARD", settings.marker()))
+                .with(List.of(new DrillRecord(settings.runDir()).kitHostOption()))
                 .with(settings.kitHostJvmOptions());
     }
 

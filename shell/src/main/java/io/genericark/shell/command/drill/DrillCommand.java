@@ -1,14 +1,20 @@
 package io.genericark.shell.command.drill;
 
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminRequest;
+import io.genericark.aws.calls.CallFile;
 import io.genericark.core.Message;
 import io.genericark.core.command.Command.CancelDrill;
 import io.genericark.core.drill.Drills;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.render.AwsRecordText;
 import io.genericark.shell.render.DrillText;
 import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.EachNode;
 import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.AwsRecord;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.DrillView;
 import java.util.List;
@@ -41,7 +47,16 @@ public final class DrillCommand extends Subcommand implements Callable<Integer> 
             description = "Prints the report of a drill: steps, outages, versions, and who asked for it.")
     int report(
             @Parameters(paramLabel = "ID", arity = "0..1", description = "default: the newest drill") @Nullable Long id,
-            @Option(names = "--html", description = "as a page for the browser, to print or to send") boolean html) {
+            @Option(names = "--html", description = "as a page for the browser, to print or to send") boolean html,
+            @Option(
+                            names = "--aws",
+                            description =
+                                    "its calls to AWS, and the assumptions that they confirm; exit code 3 if one is contradicted or calls are missing")
+                    boolean aws)
+            throws InterruptedException {
+        if (html && aws) {
+            throw Exit.USAGE.failure("--aws and --html exclude each other");
+        }
         var snapshot = ark().node().bareSnapshot();
         var drills = snapshot.state().drills();
         var drill = drills.find(id == null ? drills.lastId() : id)
@@ -49,6 +64,9 @@ public final class DrillCommand extends Subcommand implements Callable<Integer> 
                         "there is no such drill among the last {}. Next: ark drill; for older ones: ark history",
                         Drills.MOST));
         var view = DrillView.of(drill);
+        if (aws) {
+            return reportAws(view).code();
+        }
         var cluster = snapshot.state().cluster();
         print(
                 ark(),
@@ -58,6 +76,24 @@ public final class DrillCommand extends Subcommand implements Callable<Integer> 
                         ? text(ark()).html(cluster, view)
                         : banner(snapshot) + text(ark()).report(cluster, view));
         return Exit.OK.code();
+    }
+
+    private Exit reportAws(DrillView drill) throws InterruptedException {
+        var found = EachNode.ask(drill.versions().keySet(), node -> {
+            var recorded = ark().node()
+                    .ofNode(new AdminRequest.DrillRecording(node, drill.id()), AdminReply.RecordedDrill.class);
+            return new AwsRecord.OfNode(CallFile.Content.parse(recorded.awsCalls()), recorded.gaps());
+        });
+        found.missing().forEach((node, why) -> printErr("note: no measurements of {}: {}", node, why.message()));
+        if (found.answers().isEmpty()) {
+            throw Exit.NOT_FOUND.failure("no node has a record of drill {}. Next: ark drill run TAG", drill.id());
+        }
+        var record = AwsRecord.of(drill, found.answers().values());
+        print(
+                () -> new AwsRecordText(page()).text(record),
+                () -> Json.document("ark.aws-record/1", record),
+                () -> List.of(Long.toString(drill.id())));
+        return record.confirmsWhatItSaw() ? Exit.OK : Exit.DEGRADED;
     }
 
     @Command(

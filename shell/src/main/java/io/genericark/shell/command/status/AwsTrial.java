@@ -5,6 +5,7 @@ import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.authoring.KitChoice;
 import io.genericark.authoring.Scratch;
+import io.genericark.aws.calls.CallFile;
 import io.genericark.aws.calls.MeasuredCall;
 import io.genericark.aws.vip.snapshot.Snapshot;
 import io.genericark.config.TimingConfig;
@@ -101,8 +102,7 @@ final class AwsTrial {
                     new LocalKits().all().plugins(),
                     Platform.CURRENT.configDirectory().resolve("secrets"),
                     scratch.directory());
-            try (var host =
-                    TrialHost.readOnly(place, self.value(), List.of("-D" + MeasuredCall.FILE_PROPERTY + "=" + log))) {
+            try (var host = TrialHost.readOnly(place, self.value(), List.of("-D" + CallFile.PROPERTY + "=" + log))) {
                 var ready = host.ready();
                 var definition = draft.definition(self, timing.protocol(), ready.kits(), grammar);
                 regions = NodeRegions.declared(definition.rules().sites(), definition.fencing());
@@ -224,9 +224,7 @@ final class AwsTrial {
                 timeoutMillis,
                 0,
                 longestCallMillis));
-        return new Round(
-                result,
-                Files.readAllLines(log).stream().map(MeasuredCall::parse).toList());
+        return new Round(result, CallFile.Content.parse(Files.readString(log)).calls());
     }
 
     void checkStore(StoreAddress.InS3 store, Path secretsDir, QuorumLoss quorumLoss) {
