@@ -30,7 +30,7 @@ resource "aws_security_group" "node" {
     self        = true
   }
   dynamic "ingress" {
-    for_each = setsubtract(var.peer_ports, [7400])
+    for_each = setsubtract(concat(var.peer_ports, var.data_volume_size == null ? [] : [local.drbd_port]), [7400])
     content {
       description = "replication between the nodes"
       from_port   = ingress.value

@@ -33,6 +33,14 @@ output "first_commands" {
   ))
 }
 
+output "drbd_hosts" {
+  description = "The two host sections of DRBD's resource file, with each node's address and data disk. Empty without data_volume_size."
+  value = join("\n", [
+    for node, volume in aws_ebs_volume.data :
+    "on ${node} { address ${local.addresses[node]}:${local.drbd_port}; disk /dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_${replace(volume.id, "-", "")}; }"
+  ])
+}
+
 output "virtual_ip" {
   description = "The address by which clients reach the service; null without one."
   value       = var.virtual_ip

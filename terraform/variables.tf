@@ -71,6 +71,16 @@ variable "volume_size" {
   default     = 20
 }
 
+variable "data_volume_size" {
+  description = "Size in GiB of a second disk on each node, for DRBD. It also opens 7789/tcp between the nodes. Default: no such disk."
+  type        = number
+  default     = null
+  validation {
+    condition     = var.data_volume_size == null ? true : var.data_volume_size >= 1 && floor(var.data_volume_size) == var.data_volume_size
+    error_message = "It is a whole number of GiB, such as 100."
+  }
+}
+
 variable "virtual_ip" {
   description = "IPv4 address by which clients reach the service, outside all CIDR blocks of the VPC. Default: none."
   type        = string

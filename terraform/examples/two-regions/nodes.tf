@@ -8,7 +8,7 @@ resource "aws_security_group" "node" {
   tags        = { Name = "${var.name}-${each.key}" }
 
   dynamic "ingress" {
-    for_each = setunion([7400], var.peer_ports)
+    for_each = setunion([7400], var.peer_ports, var.data_volume_size == null ? [] : [local.drbd_port])
     content {
       description = "consensus and replication between the nodes"
       from_port   = ingress.value

@@ -91,6 +91,16 @@ variable "peer_ports" {
   default     = []
 }
 
+variable "data_volume_size" {
+  description = "Size in GiB of a second disk on each node, for DRBD. It also opens 7789/tcp between the nodes. Default: no such disk."
+  type        = number
+  default     = null
+  validation {
+    condition     = var.data_volume_size == null ? true : var.data_volume_size >= 1 && floor(var.data_volume_size) == var.data_volume_size
+    error_message = "It is a whole number of GiB, such as 100."
+  }
+}
+
 variable "instance_type" {
   description = "Instance type of the nodes, with x86-64 or Graviton processors. Both regions must offer it."
   type        = string

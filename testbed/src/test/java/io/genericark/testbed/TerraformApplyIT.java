@@ -3,6 +3,7 @@ package io.genericark.testbed;
 import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -58,6 +59,51 @@ class TerraformApplyIT {
             terraform(aws, EXAMPLE, "apply -auto-approve -replace='module.ark.aws_instance.node[\"node-a\"]'");
             assertServedByNodeB(aws);
             failOverToAnotherRegion(aws);
+            assertEmptyPlan(aws, EXAMPLE);
+        }
+    }
+
+    @Test
+    void theGuideOfAReplicatedDiskGetsDataVolumesThatOutliveTheirInstances() throws Exception {
+        var guide = Files.readString(
+                Path.of(Objects.requireNonNull(System.getProperty("ark.root")), "docs/guides/replicated-disk.md"));
+        var module = guide.split("```hcl\n", -1)[1]
+                .split("```", -1)[0]
+                .replace("./generic-ark/terraform\"", "../..\"\n  ami_id = local.image")
+                .replace("module \"ark\"", "module \"db\"")
+                .replace("module.ark", "module.db")
+                .replace("SHA256", "0".repeat(64))
+                .replace("10.99.0.10", "10.99.0.11")
+                .replace("\"subnet-0a1\"", "aws_subnet.node[\"node-a\"].id")
+                .replace("\"subnet-0b2\"", "aws_subnet.node[\"node-b\"].id")
+                .replace("\"rtb-0c3\"", "aws_route_table.node[\"node-a\"].id")
+                .replace("\"rtb-0d4\"", "aws_route_table.clients.id");
+        try (var aws = new TerraformOnMoto(directory)) {
+            aws.awaitStandIn();
+            aws.run("cp -r \"$ROOT/terraform\" .");
+            Files.writeString(directory.resolve(EXAMPLE).resolve("db.tf"), module);
+            applyExample(aws);
+            var volumes =
+                    "aws ec2 describe-volumes --filters Name=tag:Name,Values=db-node-b-data --query 'Volumes[].%s'";
+            var volume = aws.run(volumes.formatted("VolumeId"));
+
+            assertThat(terraform(aws, EXAMPLE, "output -json ark | jq -r .drbd_hosts")
+                            .lines())
+                    .hasSize(2)
+                    .last()
+                    .isEqualTo("on node-b { address %s:7789; disk /dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_%s; }"
+                            .formatted(
+                                    aws.run(FUNCTIONS + "described db-node-b PrivateIpAddress"),
+                                    volume.replace("-", "")));
+            assertThat(aws.run("""
+                            aws ec2 describe-security-groups --filters Name=tag:Name,Values=db-ark \\
+                              --query 'SecurityGroups[].IpPermissions[?UserIdGroupPairs].FromPort'
+                            """)).contains("7789");
+
+            terraform(aws, EXAMPLE, "apply -auto-approve -replace='module.db.aws_instance.node[\"node-b\"]'");
+
+            assertThat(aws.run(volumes.formatted("[VolumeId,Size,Encrypted,Attachments[0].InstanceId]")))
+                    .isEqualTo(volume + "\t100\tTrue\t" + aws.run(FUNCTIONS + "instance db-node-b"));
             assertEmptyPlan(aws, EXAMPLE);
         }
     }
