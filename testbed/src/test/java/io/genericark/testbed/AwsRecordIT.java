@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +48,8 @@ class AwsRecordIT {
     void start(@TempDir Path root) throws IOException {
         aws = new AwsNodes(root);
         aws.start(aws.sim.endpoint().toString(), "ec2-routetable");
-        aws.run("resource create vip --kit ec2-routetable vip=" + VIP + "\nrestore vip\n");
+        // No check uses up a fault that is meant for a move.
+        aws.run("resource create vip --kit ec2-routetable vip=" + VIP + " --policy check-interval=1h\nrestore vip\n");
         service = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         service.createContext("/", this::answer);
         service.start();
@@ -120,13 +122,14 @@ class AwsRecordIT {
     /** Runs a drill from a cluster without problems, and returns its record. */
     private JsonNode drill(List<Fault> faults) {
         var node = aws.cluster.node(A);
-        node.ark("resource", "set", "vip", "--policy", "check-interval=1s"); // a check ends the last drill's warnings
         eventually().untilAsserted(() -> {
-            node.ark("resource", "clear", "vip");
-            node.ark("doctor", "--deep", "vip");
-            assertThat(node.ark("status")).containsPattern("^Cluster .* ok\n");
+            if (!isOk(node)) { // a restore ends the warnings of the last drill
+                Stream.of("clear vip", "stop vip --yes", "start vip --on node-a")
+                        .forEach(command -> node.ark(("resource " + command).split(" ")));
+                node.ark("doctor", "--deep", "vip");
+            }
+            assertThat(isOk(node)).withFailMessage(() -> node.ark("status")).isTrue();
         });
-        node.ark("resource", "set", "vip", "--policy", "check-interval=1h"); // no check uses up a fault
         faults.forEach(aws.sim.faults()::add);
         try {
             var probe = "http://127.0.0.1:" + service.getAddress().getPort() + "/";
@@ -136,5 +139,9 @@ class AwsRecordIT {
             aws.sim.faults().clear();
         }
         return JsonMapper.shared().readTree(node.ark("drill", "report", "--aws", "-o", "json"));
+    }
+
+    private static boolean isOk(TestNode node) {
+        return node.ark("status").lines().findFirst().orElseThrow().endsWith(" ok");
     }
 }

@@ -135,14 +135,16 @@ final class CallRecorder implements ExecutionInterceptor {
                 return;
             }
             // A move cancels the checks that it finds running, which says nothing about AWS.
-            boolean isCancelled = failure instanceof AbortedException && 2 * call.millis() < limitMillis(request);
+            boolean isInterrupted = failure instanceof AbortedException
+                    || Thread.currentThread().isInterrupted();
+            boolean isCancelled = isInterrupted && 2 * call.millis() < limitMillis(request);
             if (!isCancelled && !call.attempts.isEmpty()) {
                 call.anomalies.add(Anomaly.UNANSWERED);
             }
-            Throwable cause = failure instanceof ApiCallTimeoutException || failure instanceof AbortedException
+            Throwable cause = failure instanceof ApiCallTimeoutException || isInterrupted
                     ? failure
                     : Objects.requireNonNullElse(failure.getCause(), failure);
-            String code = cause.getClass().getSimpleName();
+            String code = isCancelled ? "cancelled by ark" : cause.getClass().getSimpleName();
             append(request, attributes, call, code, List.of(code));
         });
     }

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server whose name has two addresses. The first one is also what the JDK finds for {@code localhost}. */
+/**
+ * A server whose name has two addresses. The first one is also what the JDK finds for {@code localhost}. The test's own resolver leads
+ * every name to them, so nothing leaves this machine.
+ */
 class JdkHttpTest {
     private static final Duration AMPLE = Duration.ofSeconds(30);
     private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.4"), 0);
