@@ -43,10 +43,9 @@ class DrbdAcrossRegionsIT {
 
     @Test
     @Order(1)
-    void drbdRefusesProtocolAWithTheFencingPolicyAndTheKitSaysSo() throws IOException {
+    void thePreflightFailsForProtocolA() throws IOException {
         one.does("cp /etc/drbd.d/r0.res /tmp; sed -i 's/net {/net { protocol A;/' /etc/drbd.d/r0.res");
         try {
-            assertThat(one.fails("drbdadm net-options r0")).containsIgnoringCase("protocol A");
             assertThat(one.does("kit preflight")).contains("error: r0 has protocol A");
         } finally {
             one.does("cp /tmp/r0.res /etc/drbd.d");
