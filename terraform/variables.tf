@@ -92,7 +92,7 @@ variable "virtual_ip" {
 }
 
 variable "route_table_ids" {
-  description = "The route tables that lead clients to the virtual IP, each by a name of your choice. Include the tables of the nodes themselves."
+  description = "The route tables that lead clients to the virtual IP, each by a name of your choice. Include the tables of the nodes themselves. The nodes may write only these tables, so if `ark vip verify` misses a route, add its table here instead of running the command that it prints."
   type        = map(string)
   default     = {}
 }
