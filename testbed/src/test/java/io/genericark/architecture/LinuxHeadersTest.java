@@ -118,11 +118,13 @@ class LinuxHeadersTest {
             #include <sys/eventfd.h>
             #include <sys/ioctl.h>
             #include <sys/mman.h>
+            #include <sys/ptrace.h>
             #include <sys/resource.h>
             #include <sys/socket.h>
             #include <sys/syscall.h>
             #include <sys/timex.h>
             #include <sys/un.h>
+            #include <sys/wait.h>
             #include <time.h>
             #include <unistd.h>
 

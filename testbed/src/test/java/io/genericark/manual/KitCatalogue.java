@@ -64,7 +64,11 @@ public final class KitCatalogue {
                         : "/opt/ark/scripts/" + Path.of(kit.source()).getFileName(),
                 hash(said.name(), version),
                 kit.needs(),
-                kit.policy().isEmpty() ? "" : "{}");
+                kit.policy().isEmpty() ? "" : "{}",
+                List.of(),
+                List.of(),
+                Optional.empty(), Optional.empty(),
+                kit.leftToArk());
     }
 
     /** A user's own script, with the default timeouts. */

@@ -361,6 +361,18 @@ class DeclaredKitsTest {
         assertThat(host.lastLinesOf(kit)).isEqualTo("daemon /usr/sbin");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"export default", "module.exports ="})
+    void aDaemonThatExportsOneObjectNeedsNoRemove(String export) {
+        files.file(
+                kit + ".js", export + " { kit: { type: 'daemon' }, restore: (ctx) => ctx.spawn(['sleep', '600']) };");
+
+        succeed(RESTORE);
+        succeed(REMOVE);
+
+        assertThat(host.processesOf(kit)).isEmpty();
+    }
+
     @Test
     void aDaemonInJavaNeedsOnlyItsRestore() {
         kit = "sleeper";

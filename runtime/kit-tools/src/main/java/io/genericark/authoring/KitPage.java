@@ -7,6 +7,7 @@ import io.genericark.api.ParameterSpec.Bounds;
 import io.genericark.api.ParameterType;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Observation.Type;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,22 +34,23 @@ public final class KitPage {
                 .append("`.\n\n## Parameters\n\n")
                 .append(parameters(said.parameters()))
                 .append("\n## Actions\n\n")
+                .append(type(kit))
                 .append("| action | timeout | |\n|---|---|---|\n");
         action(page, "restore", said.timeouts().restore(), KitAction.RESTORE.summary());
-        action(page, "remove", said.timeouts().remove(), KitAction.REMOVE.summary());
+        action(page, "remove", said.timeouts().remove(), summary(kit, KitAction.REMOVE));
         action(
                 page,
                 "quickCheck",
                 said.timeouts().quickCheck(),
                 can(kit, Ability.QUICK_CHECK)
-                        ? KitAction.QUICK_CHECK.summary()
+                        ? summary(kit, KitAction.QUICK_CHECK)
                         : "missing: the resource is not monitored");
         action(
                 page,
                 "recover",
                 said.timeouts().recover(),
                 can(kit, Ability.RECOVER)
-                        ? KitAction.RECOVER.summary()
+                        ? summary(kit, KitAction.RECOVER)
                         : "missing: a failure leads straight to failover");
         if (said.timeouts().release().isPositive()) {
             action(page, "release", said.timeouts().release(), "what the guard runs when the node loses its lease");
@@ -68,6 +70,28 @@ public final class KitPage {
                 .append(use(said))
                 .append("\n```\n")
                 .toString();
+    }
+
+    private static String type(KitInfo kit) {
+        return switch (Type.declaredBy(kit.abilities())) {
+            case UNDECLARED -> "";
+            case DAEMON -> "Its type is `daemon`: ark supervises the processes that `restore` leaves.\n\n";
+            case MANAGED -> "Its type is `managed`: something else on the node keeps the service.\n\n";
+            case EXTERNAL -> "Its type is `external`: nothing on the node has to end.\n\n";
+        };
+    }
+
+    private static String summary(KitInfo kit, KitAction action) {
+        if (!kit.leftToArk().contains(action)) {
+            return action.summary();
+        } else if (!can(kit, Ability.DAEMON)) {
+            return "not needed";
+        }
+        return switch (action) {
+            case REMOVE -> "left to ark, which signals the processes and waits for their end";
+            case RECOVER -> "left to ark, which stops the service and starts it again";
+            default -> "left to ark, which checks only that a process is left";
+        };
     }
 
     private static boolean can(KitInfo kit, Ability ability) {

@@ -7,13 +7,37 @@ import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class KitPageTest {
+
+    @Test
+    void theActionsThatADaemonLeavesToArkAreNotCalledItsOwn() {
+        var kit = new KitInfo(
+                new KitDescriptor("web", "1", "", List.of(), ActionTimeouts.DEFAULT),
+                new TreeSet<>(List.of(Ability.DAEMON, Ability.QUICK_CHECK, Ability.RECOVER)),
+                "web.js",
+                "",
+                List.of(),
+                "",
+                List.of(),
+                List.of(),
+                Optional.empty(), Optional.empty(),
+                List.of(KitAction.REMOVE, KitAction.RECOVER));
+
+        assertThat(KitPage.of(kit))
+                .contains(
+                        "Its type is `daemon`",
+                        "| `remove` | 60 s | left to ark",
+                        "| `quickCheck` | 10 s | " + KitAction.QUICK_CHECK.summary(),
+                        "| `recover` | 120 s | left to ark");
+    }
 
     @Test
     void aPageHasAllThatAKitSaysOfItself() {

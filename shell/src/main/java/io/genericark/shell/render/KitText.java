@@ -14,9 +14,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** Kits as text. */
 public final class KitText {
+    /** The abilities by which a kit declares its type. */
+    private static final Set<String> TYPES = Set.of("DAEMON", "MANAGED", "EXTERNAL");
+
     private KitText() {}
 
     public static String list(KitList kits, Page page) {
@@ -81,6 +85,9 @@ public final class KitText {
     }
 
     public static String one(Kit kit, Page page) {
+        var abilities = kit.abilities().stream()
+                .filter(ability -> !TYPES.contains(ability))
+                .toList();
         var details = page.translate(
                 "from {}; timeouts: restore {}, remove {}, check {}, recover {}{}\nabilities: {}\nneeds: {}",
                 kit.source(),
@@ -89,11 +96,15 @@ public final class KitText {
                 seconds(kit.checkTimeoutMillis()),
                 seconds(kit.recoverTimeoutMillis()),
                 kit.releaseMillis() == 0 ? "" : ", release " + seconds(kit.releaseMillis()),
-                kit.abilities().isEmpty()
+                abilities.isEmpty()
                         ? page.translate("only the four actions")
-                        : String.join(" ", kit.abilities()).toLowerCase(Locale.ROOT),
+                        : String.join(" ", abilities).toLowerCase(Locale.ROOT),
                 kit.needs().isEmpty() ? page.translate("not restricted") : String.join(" ", kit.needs()));
         var text = new StringBuilder(kit.name() + " " + kit.version() + ": " + kit.summary() + "\n" + details + "\n");
+        kit.abilities().stream()
+                .filter(TYPES::contains)
+                .forEach(type -> text.append(page.translate("type: {}", type.toLowerCase(Locale.ROOT)))
+                        .append('\n'));
         kit.guesses().forEach(guess -> text.append(page.marked(Tone.QUIET, page.relay(guess.sentence()))));
         return text.toString();
     }

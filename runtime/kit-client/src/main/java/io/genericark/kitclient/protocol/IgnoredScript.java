@@ -15,6 +15,8 @@ public final class IgnoredScript {
     /** Matches a script's name as Windows and its editors may save it: in another case, or with {@code .txt} appended. */
     private static final Pattern MISNAMED_SCRIPT = Pattern.compile("(?i)(.+)(\\.(?:m?js|py))(?:\\.txt)?");
 
+    private static final String OTHER_TYPES = " (or another type of docs/kits/types.md)";
+
     private IgnoredScript() {}
 
     /**
@@ -36,17 +38,18 @@ public final class IgnoredScript {
         String name = String.valueOf(file.getFileName());
         String next = ", which is fine for a helper. Next: ";
         if (Files.isDirectory(file)) {
-            return "it lacks the executables restore and remove" + next + "add them, with exactly these names";
+            return "it lacks the executable restore" + next
+                    + "add it, with exactly this name, and type = daemon in kit.conf" + OTHER_TYPES;
         }
         String rename = "rename it to " + name.replaceFirst("\\..*", "") + (Platform.isWindows() ? ".cmd" : "");
         boolean isProgram = FileAccess.CURRENT.isExecutable(file);
         if (name.endsWith(".py")) {
-            return "it defines no action" + next + "add def restore(ctx) and def remove(ctx)"
+            return "it defines no action" + next + "add def restore(ctx) and kit = {'type': 'daemon'}" + OTHER_TYPES
                     + (isProgram ? "; or to run it as a program, " + rename : "");
         }
         if (name.matches(".*\\.m?js")) {
             return "it exports no action by name" + next
-                    + "add export function restore(ctx) and export function remove(ctx)"
+                    + "add export function restore(ctx) and export const kit = { type: 'daemon' }" + OTHER_TYPES
                     + (isProgram ? "; or to run it as a program, " + rename : "");
         }
         Matcher script = MISNAMED_SCRIPT.matcher(name);

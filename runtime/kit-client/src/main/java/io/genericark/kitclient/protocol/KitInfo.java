@@ -1,5 +1,7 @@
 package io.genericark.kitclient.protocol;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.genericark.api.Ability;
 import io.genericark.api.KitDescriptor;
@@ -25,6 +27,7 @@ import java.util.stream.Collectors;
  * @param guesses the defaults that its code has decided
  * @param agentParameters present if it hands its parameters on to an agent
  * @param ownHash of only the files that it consists of; present if {@code hash} covers all helpers of its language
+ * @param leftToArk the actions that the kit lacks, and that ark does because of its type
  */
 public record KitInfo(
         KitDescriptor descriptor,
@@ -36,7 +39,8 @@ public record KitInfo(
         List<Preflight.Finding> findings,
         List<Guess> guesses,
         Optional<AgentParameters> agentParameters,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> ownHash) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> ownHash,
+@JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<KitAction> leftToArk) {
     /** A kit without findings and guesses. */
     public KitInfo(
             KitDescriptor descriptor,
@@ -55,13 +59,14 @@ public record KitInfo(
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(), List.of());
     }
 
     public KitInfo {
         findings = List.copyOf(findings);
         guesses = List.copyOf(guesses);
         needs = List.copyOf(needs);
+        leftToArk = List.copyOf(leftToArk);
         abilities = Collections.unmodifiableSortedSet(new TreeSet<>(abilities));
     }
 

@@ -113,7 +113,7 @@ public final class Adapters {
                 List.of(),
                 List.of(),
                 kit.agentParameters(),
-                Optional.empty());
+                Optional.empty(), List.of());
     }
 
     /** Everything on this machine that can be adapted now. */

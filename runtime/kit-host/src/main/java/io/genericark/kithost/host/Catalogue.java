@@ -25,6 +25,7 @@ import io.genericark.kithost.script.KeptKit;
 import io.genericark.kithost.script.KeptKits;
 import io.genericark.kithost.script.ScriptKits;
 import io.genericark.kithost.script.ShippedKits;
+import io.genericark.kithost.supervision.Declaration;
 import io.genericark.kithost.undeclared.UndeclaredKits;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -261,7 +262,7 @@ public final class Catalogue {
                         Optional.empty(),
                         Optional.of(inUse.map(KeptKit::ownHash)
                                         .orElse(only.own().hash()))
-                                .filter(hash -> !hash.isEmpty())));
+                                .filter(hash -> !hash.isEmpty()), Declaration.of(only.kit()).leftToArk()));
             } else {
                 same.forEach(each -> refused.add(new RefusedFile(each.source(), duplicate(name, same))));
             }

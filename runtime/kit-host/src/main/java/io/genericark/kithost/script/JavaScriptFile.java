@@ -50,7 +50,8 @@ final class JavaScriptFile implements ScriptFile {
     /** Returns the object that has the actions: the file's own members, or else its one exported object. */
     private static final Source ACTIONS = internal("actions", """
             (own, exported) => {
-              const isKit = (m) => typeof m?.restore === 'function' && typeof m.remove === 'function';
+              const isKit = (m) => typeof m?.restore === 'function'
+                && (typeof m.remove === 'function' || (m.kit ?? own.kit)?.type !== undefined);
               const whole = exported ?? own.default;
               if (isKit(own) || !isKit(whole)) return own;
               if (!('kit' in whole) && own.kit !== undefined) whole.kit = own.kit;

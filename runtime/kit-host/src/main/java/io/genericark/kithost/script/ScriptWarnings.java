@@ -120,7 +120,8 @@ final class ScriptWarnings {
                     + " or if it passes them on, add verbs = ark or verbs = init to "
                     + ExecutableKit.description(source));
         }
-        if (Stream.of(Ability.QUICK_CHECK, Ability.FENCE, Ability.NODE_CHECK).anyMatch(kit.abilities()::contains)) {
+        if (Stream.of(Ability.QUICK_CHECK, Ability.FENCE, Ability.NODE_CHECK, Ability.EXTERNAL)
+                .anyMatch(kit.abilities()::contains)) {
             return Optional.empty();
         }
         return Optional.of("has no check, so a dead service stays in service, and a failed stop goes unnoticed. Next: "

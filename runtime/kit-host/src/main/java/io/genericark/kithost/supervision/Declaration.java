@@ -6,6 +6,7 @@ import io.genericark.api.KitContext;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.Type;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -46,6 +47,15 @@ public record Declaration(Type type, StopSignal stopSignal, Optional<String> use
         } catch (NoSuchMethodException e) {
             throw new LinkageError("every kit has " + action.word(), e);
         }
+    }
+
+    /** The actions that ark does in the kit's place. */
+    public List<KitAction> leftToArk() {
+        return OPTIONAL.stream()
+                .filter(action -> !has(action))
+                .filter(action -> type == Type.DAEMON || (type == Type.EXTERNAL && action == KitAction.REMOVE))
+                .sorted()
+                .toList();
     }
 
     public boolean has(KitAction action) {

@@ -84,7 +84,7 @@ class LintTest {
     @Test
     void everyFaultIsFoundInItsFileAndLine() throws Exception {
         script("fine.js", """
-            export const kit = { summary: 'a fine kit', version: '1', parameters: {
+            export const kit = { type: 'daemon', summary: 'a fine kit', version: '1', parameters: {
               port: { type: 'integer', help: 'TCP port' } } };
             export function restore(ctx) {}
             export function remove(ctx) {}
@@ -126,6 +126,7 @@ class LintTest {
                         "bare.js:0 info",
                         "bare.js:0 warning",
                         "bare.js:0 info",
+                        "bare.js:0 info",
                         "bare.js:3 warning",
                         "bare.js:5 warning",
                         "bare.js:6 warning",
@@ -138,6 +139,41 @@ class LintTest {
                         "recover:1 warning",
                         "letgo:0 error");
         assertThat(Lint.of(ready, directory.resolve("helper.txt"))).isEmpty();
+    }
+
+    @Test
+    void aKitWithoutATypeGetsAHintAndOneWithATypeOnlyAdviceThatFitsIt() throws Exception {
+        var described = "summary = x, version = 1, ";
+        for (var kit : List.of("old", "box", "managed", "daemon", "external")) {
+            var startsContainer = !kit.equals("old") && !kit.equals("external");
+            program(kit + "/restore", "#!/bin/sh\n" + (startsContainer ? "docker start shop\n" : "true\n"));
+            script(kit + "/kit.conf", described + (kit.equals("old") || kit.equals("box") ? "" : "type = " + kit));
+        }
+        for (var kit : List.of("old", "box", "managed")) {
+            for (var action : List.of("remove", "quickCheck", "recover")) {
+                program(kit + "/" + action, "#!/bin/sh\ntrue\n");
+            }
+        }
+
+        var ready = Scratch.kits(directory, directory.resolve("no-plugins"), Set.of());
+
+        assertThat(advice(ready, "old"))
+                .singleElement()
+                .asString()
+                .startsWith("INFO")
+                .contains("type = daemon");
+        assertThat(advice(ready, "box")).anyMatch(text -> text.startsWith("INFO declare type = managed"));
+        assertThat(advice(ready, "daemon"))
+                .containsExactly("WARNING if that is the service, declare type = managed in its description");
+        assertThat(advice(ready, "managed")).isEmpty();
+        assertThat(advice(ready, "external")).isEmpty();
+        assertThat(ready.warnings()).isEmpty();
+    }
+
+    private List<String> advice(FromHost.Ready ready, String name) {
+        return Lint.of(ready, directory.resolve(name)).orElseThrow().stream()
+                .map(finding -> finding.severity() + " " + finding.next())
+                .toList();
     }
 
     @Test

@@ -222,6 +222,6 @@ class KitTemplateTest {
         assertThat(results)
                 .filteredOn(result -> result.verdict() == Verdict.SKIP)
                 .extracting(Result::name)
-                .isSubsetOf("dry-run", "secrets", "frozen", "timeout", "hindered");
+                .isSubsetOf("dry-run", "secrets", "frozen", "timeout", "hindered", "time-to-save");
     }
 }

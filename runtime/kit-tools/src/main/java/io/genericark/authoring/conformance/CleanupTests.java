@@ -9,6 +9,7 @@ import io.genericark.guard.ReleaseOutcome;
 import io.genericark.guard.ReleaseReport;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation.Type;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.Platform;
 import io.genericark.process.ProcessTable;
@@ -67,6 +68,7 @@ final class CleanupTests {
     }
 
     static String byTheGuard(KitFixture fixture) throws Exception {
+        fixture.needsSomethingToEnd();
         var _ = fixture.host();
         Set<Long> before = fixture.untaggedProcesses();
         fixture.inService();
@@ -80,9 +82,11 @@ final class CleanupTests {
             throw new Broken(
                     "the guard could not stop it: " + left.what(), "make its release steps short and repeatable");
         }
-        fixture.mustNotBeHealthy(
+        fixture.mustLookStopped(
                 "after the guard has stopped it,",
-                "add a release step (releaseStep = remove, a file letgo, or ctx.letGo) for what another program starts, such as a container");
+                fixture.type() == Type.MANAGED
+                        ? "make the release step end the service, and wait for that"
+                        : "add a release step (releaseStep = remove, a file letgo, or ctx.letGo) for what another program starts, such as a container");
         String took = "in " + report.tookMillis() + " ms, with " + steps.size() + " release steps";
         return report.tookMillis() <= FENCE_MILLIS
                 ? took
@@ -102,7 +106,7 @@ final class CleanupTests {
             throw new Broken(
                     "restore started " + names
                             + " without the mark ARK_TAG, so nothing could stop the service after a failed remove",
-                    "in Java, start processes with ctx.processBuilder; in a script, keep ARK_TAG in their environment");
+                    "in Java, start processes with ctx.spawn or ctx.processBuilder; in a script, keep ARK_TAG in their environment");
         }
     }
 

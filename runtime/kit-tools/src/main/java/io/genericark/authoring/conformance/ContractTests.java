@@ -32,6 +32,7 @@ public final class ContractTests {
                     "remove-twice", "remove takes it out of service and can be repeated", Service::removeTwice),
             new ContractTest("restore-again", "a removed resource can be restored again", Service::restoreAgain),
             new ContractTest("nothing-left", "remove leaves nothing behind", CleanupTests::nothingAfterRemove),
+            new ContractTest("time-to-save", "a stop waits for a service that is slow to end", TimeToSave::isGiven),
             new ContractTest(
                     "side-by-side",
                     "a second resource of the kit leaves the first one alone",

@@ -5,6 +5,7 @@ import io.genericark.authoring.conformance.ContractTest.Broken;
 import io.genericark.authoring.conformance.ContractTest.NotTried;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation.Type;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.Signals;
 import java.nio.file.Path;
@@ -29,7 +30,9 @@ final class Failure {
         if (seen.outcome() != Outcome.FAILED) {
             throw new Broken(
                     how + ", but quickCheck returned " + KitFixture.describe(seen),
-                    "make quickCheck return 'failed' when the service is gone");
+                    fixture.type() == Type.DAEMON
+                            ? "add a quickCheck that sends the service a request, because other processes of it are left"
+                            : "make quickCheck return 'failed' when the service is gone");
         }
         if (!fixture.can(Ability.RECOVER)) {
             fixture.must(KitAction.RESTORE);
@@ -43,12 +46,9 @@ final class Failure {
 
     static String frozen(KitFixture fixture) throws Exception {
         fixture.needs(Ability.QUICK_CHECK, "quickCheck, so a failure would go unnoticed");
+        fixture.needsSomethingToEnd();
         fixture.inService();
-        List<Long> processes = toFreeze(fixture);
-        if (processes.isEmpty()) {
-            throw new NotTried("no process carries ARK_TAG=" + fixture.tag()
-                    + ", so there is nothing to freeze. Next: add --pid-file FILE if it is a process");
-        }
+        List<Long> processes = serviceProcesses(fixture);
         processes.forEach(pid -> Signals.process(pid, Signals.Signal.STOP));
         try {
             return noticed(fixture);
@@ -58,15 +58,18 @@ final class Failure {
     }
 
     /** The process that the author named and its descendants, or else those that carry the resource's mark. */
-    private static List<Long> toFreeze(KitFixture fixture) throws NotTried {
+    static List<Long> serviceProcesses(KitFixture fixture) throws NotTried {
         Optional<Path> file = fixture.subject().pidFile();
-        if (file.isEmpty()) {
-            return fixture.processes();
+        List<Long> processes = file.isEmpty()
+                ? fixture.ownProcesses()
+                : ProcessHandle.of(FaultInjector.pid(file.get())).stream()
+                        .flatMap(service -> Stream.concat(Stream.of(service), service.descendants()))
+                        .map(ProcessHandle::pid)
+                        .toList();
+        if (processes.isEmpty()) {
+            throw new NotTried("no process of the service is known. Next: add --pid-file FILE if it is a process");
         }
-        return ProcessHandle.of(FaultInjector.pid(file.get())).stream()
-                .flatMap(service -> Stream.concat(Stream.of(service), service.descendants()))
-                .map(ProcessHandle::pid)
-                .toList();
+        return processes;
     }
 
     /** Tests that a frozen service is noticed. A node acts on a deepCheck that fails, and on a quickCheck that fails or gets no answer. */
@@ -87,9 +90,11 @@ final class Failure {
             return "quickCheck returned " + KitFixture.describe(quick);
         }
         if (quick.outcome() == Outcome.HEALTHY && !fixture.can(Ability.DEEP_CHECK)) {
-            throw new NotTried(
-                    "not detected: quickCheck returned HEALTHY, and the kit has no deepCheck. A check that sends the"
-                            + " service a request would detect it");
+            throw new NotTried("not detected: "
+                    + (fixture.kit().leftToArk().contains(KitAction.QUICK_CHECK)
+                            ? "the kit has no quickCheck, so ark sees only that the processes exist"
+                            : "quickCheck returned HEALTHY, and the kit has no deepCheck")
+                    + ". A check that sends the service a request would detect it");
         }
         throw new Broken(
                 "the service was frozen, but quickCheck returned " + KitFixture.describe(quick)
@@ -136,7 +141,7 @@ final class Failure {
                     "start nothing that leaves its session and clears its environment");
         }
         fixture.must(KitAction.REMOVE);
-        fixture.mustNotBeHealthy(
+        fixture.mustLookStopped(
                 "after restore timed out and remove ran,", "make remove stop what an unfinished restore has started");
         return "timed out: " + cut.outcome();
     }

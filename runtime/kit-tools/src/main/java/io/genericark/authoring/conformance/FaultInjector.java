@@ -1,6 +1,7 @@
 package io.genericark.authoring.conformance;
 
 import io.genericark.authoring.conformance.ContractTest.NotTried;
+import io.genericark.kitclient.protocol.Observation.Type;
 import io.genericark.process.FileAccess;
 import io.genericark.process.Signals;
 import java.io.IOException;
@@ -31,7 +32,7 @@ final class FaultInjector {
             Signals.process(pid, Signals.Signal.KILL);
             return "process " + pid + " was killed";
         }
-        List<Long> processes = fixture.processes();
+        List<Long> processes = fixture.ownProcesses();
         if (!processes.isEmpty()) {
             processes.forEach(pid -> Signals.process(pid, Signals.Signal.KILL));
             return processes.size() == 1
@@ -40,8 +41,11 @@ final class FaultInjector {
         }
         List<List<String>> steps = fixture.releaseSteps();
         if (steps.isEmpty()) {
-            throw new NotTried("no process carries ARK_TAG and there is no release step, so the service cannot be"
-                    + " broken. Next: add --break COMMAND or --pid-file FILE");
+            throw new NotTried(
+                    fixture.type() == Type.EXTERNAL
+                            ? "no way to break an external resource is known. Next: add --break COMMAND"
+                            : "no process carries ARK_TAG and there is no release step, so the service cannot be"
+                                    + " broken. Next: add --break COMMAND or --pid-file FILE");
         }
         for (List<String> step : steps.reversed()) {
             run(step, fixture);

@@ -11,6 +11,8 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.kitclient.protocol.Observation.Check;
+import io.genericark.kitclient.protocol.Observation.Type;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
@@ -37,7 +39,10 @@ public final class KitFixture implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(KitFixture.class);
     private static final Duration SETTLE = Duration.ofSeconds(10);
+    private static final Duration AFTER_RECOVER = Duration.ofSeconds(5);
     private static final long BETWEEN_CHECKS_MILLIS = 50;
+    private static final String ASK_THE_SERVICE =
+            "make quickCheck pass for the service that restore starts; 'ark kit run' shows what each of them does";
 
     private final Subject subject;
     private final TrialHost.Place place;
@@ -48,6 +53,7 @@ public final class KitFixture implements AutoCloseable {
     private @Nullable TrialHost host;
     private @Nullable KitInfo kit;
     private String restoreProblem = "";
+    private boolean outlastsRemove;
     private long actions;
     private long epoch = 1;
 
@@ -121,6 +127,23 @@ public final class KitFixture implements AutoCloseable {
         }
     }
 
+    Type type() {
+        return Type.declaredBy(kit().abilities());
+    }
+
+    void needsSomethingToEnd() throws NotTried {
+        if (type() == Type.EXTERNAL) {
+            throw new NotTried("the kit's type is external, so nothing of it runs on this node");
+        }
+    }
+
+    /** Whether its check has to tell a stopped resource from a running one. */
+    boolean isCheckedWhenStopped() {
+        return type() == Type.UNDECLARED
+                ? can(Ability.QUICK_CHECK)
+                : Check.declaredBy(kit().abilities()) == Check.DECLARED_ON;
+    }
+
     // ---- actions --------------------------------------------------------------------------------------------------
 
     /** The running host; a new one when the last has ended. */
@@ -153,15 +176,38 @@ public final class KitFixture implements AutoCloseable {
 
     FromHost.Finished act(KitAction action, Map<String, String> parameters, Duration timeout)
             throws IOException, TrialHost.Lost, InterruptedException {
-        return act(first().with(parameters), action, timeout);
+        return act(first().with(parameters), action, timeout, epoch);
     }
 
     FromHost.Finished act(TestedResource resource, KitAction action)
             throws IOException, TrialHost.Lost, InterruptedException {
-        return act(resource, action, timeout(action));
+        long end = System.nanoTime() + timeout(action).toNanos();
+        FromHost.Finished finished = act(resource, action, timeout(action), epoch);
+        if (finished.outcome() != Outcome.OK || type() == Type.UNDECLARED || !can(Ability.QUICK_CHECK)) {
+            return finished;
+        }
+        // A declared kit need not wait for its service, because the node repeats the check.
+        if (action == KitAction.RESTORE && type() != Type.DAEMON) {
+            repeatCheck(resource, Outcome.FAILED, end);
+        } else if (action == KitAction.RECOVER && type() != Type.DAEMON) {
+            repeatCheck(resource, Outcome.FAILED, System.nanoTime() + AFTER_RECOVER.toNanos());
+        } else if (action == KitAction.REMOVE && type() == Type.MANAGED && isCheckedWhenStopped() && !outlastsRemove) {
+            repeatCheck(resource, Outcome.HEALTHY, end);
+            outlastsRemove = System.nanoTime() >= end; // waiting again in each test would only cost time
+        }
+        return finished;
     }
 
-    private FromHost.Finished act(TestedResource resource, KitAction action, Duration timeout)
+    /** Repeats the check while it has this outcome or gets no answer, until a time of {@link System#nanoTime}. */
+    private void repeatCheck(TestedResource resource, Outcome passing, long end)
+            throws IOException, TrialHost.Lost, InterruptedException {
+        Set<Outcome> waiting = Set.of(passing, Outcome.UNANSWERED);
+        while (waiting.contains(act(resource, KitAction.QUICK_CHECK).outcome()) && System.nanoTime() < end) {
+            Thread.sleep(BETWEEN_CHECKS_MILLIS);
+        }
+    }
+
+    private FromHost.Finished act(TestedResource resource, KitAction action, Duration timeout, long token)
             throws IOException, TrialHost.Lost, InterruptedException {
         return host().run(new ActionRequest(
                 ++actions,
@@ -170,7 +216,7 @@ public final class KitFixture implements AutoCloseable {
                 kit().descriptor().name(),
                 action,
                 resource.parameters(),
-                epoch,
+                token,
                 1,
                 timeout.toMillis()));
     }
@@ -192,7 +238,14 @@ public final class KitFixture implements AutoCloseable {
         if (finished.outcome() != Outcome.OK) {
             throw new Broken(
                     action.word() + " returned " + describe(finished),
-                    "fix " + action.word() + "; its output is in the reason above");
+                    kit().leftToArk().contains(action)
+                            ? "the kit leaves " + action.word() + " to ark, so follow the reason above"
+                            : "fix " + action.word() + "; its output is in the reason above");
+        }
+        if (!finished.leftovers().isEmpty() && kit().leftToArk().contains(KitAction.REMOVE)) {
+            throw new Broken(
+                    "these processes did not end at the stop signal: " + String.join(", ", finished.leftovers()),
+                    "choose the stopSignal that the service expects, and start it with exec from a wrapper that has a trap");
         }
         if (!finished.leftovers().isEmpty()) {
             throw new Broken(
@@ -213,6 +266,13 @@ public final class KitFixture implements AutoCloseable {
             throw new Broken(
                     "restore returned " + restoreProblem,
                     "fix restore, or pass the parameters that it needs with --param NAME=VALUE");
+        }
+        if (type() != Type.UNDECLARED && can(Ability.QUICK_CHECK)) {
+            FromHost.Finished seen = checkUntilAnswered();
+            if (seen.outcome() == Outcome.FAILED || seen.outcome() == Outcome.UNANSWERED) {
+                restoreProblem = "the service did not come up, and quickCheck returned " + describe(seen);
+                throw new Broken(restoreProblem, ASK_THE_SERVICE);
+            }
         }
     }
 
@@ -244,17 +304,28 @@ public final class KitFixture implements AutoCloseable {
             if (seen.outcome() != Outcome.HEALTHY) {
                 throw new Broken(
                         when + " quickCheck returned " + describe(seen),
-                        "make restore and recover wait until the service answers");
+                        type() == Type.UNDECLARED
+                                ? "make restore and recover wait until the service answers"
+                                : ASK_THE_SERVICE);
             }
         }
     }
 
-    void mustNotBeHealthy(String when, String next) throws Exception {
-        if (can(Ability.QUICK_CHECK)) {
-            FromHost.Finished seen = quickCheck();
-            if (seen.outcome() == Outcome.HEALTHY) {
-                throw new Broken(when + " quickCheck returned HEALTHY", next);
-            }
+    /** Checks a resource that should be stopped. Without an epoch, the kit of a daemon is asked although no process is left. */
+    FromHost.Finished checkStopped() throws Exception {
+        KitAction check = KitAction.QUICK_CHECK;
+        return act(first(), check, timeout(check), type() == Type.DAEMON ? 0 : epoch);
+    }
+
+    /** @param next the advice, unless the kit is a daemon's and has no process left */
+    void mustLookStopped(String when, String next) throws Exception {
+        if (isCheckedWhenStopped() && checkStopped().outcome() == Outcome.HEALTHY) {
+            throw new Broken(
+                    when + " quickCheck returned HEALTHY",
+                    type() == Type.DAEMON && processes().isEmpty()
+                            ? "no process of it runs, so make quickCheck send a request to this resource's own service; if another"
+                                    + " program keeps the service, declare type = managed"
+                            : next);
         }
     }
 
@@ -267,6 +338,11 @@ public final class KitFixture implements AutoCloseable {
     /** The service's processes that carry the mark of the resource under test. */
     List<Long> processes() {
         return processes(first());
+    }
+
+    /** The same, unless the kit declares that they are only helpers. */
+    List<Long> ownProcesses() {
+        return type() == Type.EXTERNAL ? List.of() : processes();
     }
 
     List<Long> processes(TestedResource resource) {

@@ -38,7 +38,7 @@ final class RefusalChecks {
                     "check the gate (ctx.gate()) before each write");
         }
         nothingRuns(fixture, "restore without a lease");
-        fixture.mustNotBeHealthy("after restore without a lease,", "check the gate (ctx.gate()) before each write");
+        fixture.mustLookStopped("after restore without a lease,", "check the gate (ctx.gate()) before each write");
         return finished.outcome().toString();
     }
 
@@ -54,7 +54,7 @@ final class RefusalChecks {
         if (!changed.isEmpty()) {
             throw new Broken("plan changed " + String.join(", ", changed), "make plan read-only");
         }
-        fixture.mustNotBeHealthy("after plan", "make plan read-only");
+        fixture.mustLookStopped("after plan", "make plan read-only");
         int steps = finished.plan().map(plan -> plan.steps().size()).orElse(0);
         return steps + (steps == 1 ? " step" : " steps");
     }

@@ -2,6 +2,7 @@ package io.genericark.authoring.conformance;
 
 import io.genericark.api.Ability;
 import io.genericark.authoring.conformance.ContractTest.Broken;
+import io.genericark.authoring.conformance.ContractTest.NotTried;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import java.util.List;
@@ -20,8 +21,11 @@ final class Service {
 
     static String checkWhileOut(KitFixture fixture) throws Exception {
         fixture.needs(Ability.QUICK_CHECK, "quickCheck, so the resource is not monitored");
-        var seen = fixture.quickCheck();
-        fixture.mustNotBeHealthy(
+        if (!fixture.isCheckedWhenStopped()) {
+            throw new NotTried("by the kit's declaration, its check says nothing about a stopped resource");
+        }
+        var seen = fixture.checkStopped();
+        fixture.mustLookStopped(
                 "before the first restore,",
                 "make quickCheck test this resource's own service, at the port and address in its parameters");
         return seen.outcome().toString();
@@ -46,9 +50,9 @@ final class Service {
     static String removeTwice(KitFixture fixture) throws Exception {
         fixture.inService();
         fixture.must(KitAction.REMOVE);
-        fixture.mustNotBeHealthy("after remove", MEND_REMOVE);
+        fixture.mustLookStopped("after remove", MEND_REMOVE);
         fixture.must(KitAction.REMOVE);
-        fixture.mustNotBeHealthy("after a second remove", MEND_REMOVE);
+        fixture.mustLookStopped("after a second remove", MEND_REMOVE);
         return "";
     }
 
@@ -59,7 +63,9 @@ final class Service {
         if (again.outcome() != Outcome.OK) {
             throw new Broken(
                     "after restore and remove, a second restore returned " + KitFixture.describe(again),
-                    "make remove delete whatever blocks the next restore");
+                    fixture.kit().leftToArk().contains(KitAction.REMOVE)
+                            ? "make restore cope with what an earlier run has left"
+                            : "make remove delete whatever blocks the next restore");
         }
         fixture.mustBeHealthy("after the second restore,");
         return "";

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Checks the description of a kit that can be loaded. */
@@ -62,8 +61,11 @@ final class DescriptorChecks {
 
     private static List<LintFinding> abilities(KitInfo kit) {
         List<LintFinding> findings = new ArrayList<>();
-        if (kit.abilities().contains(Ability.FENCE) || kit.abilities().equals(Set.of(Ability.NODE_CHECK))) {
-            return findings; // it has no resources
+        if (!TypeAdvice.hasResources(kit)) {
+            return findings;
+        } else if (kit.abilities().contains(Ability.EXTERNAL)
+                && !kit.abilities().contains(Ability.QUICK_CHECK)) {
+            return findings; // a notification has nothing to check or repair
         }
         if (!kit.abilities().contains(Ability.QUICK_CHECK)) {
             findings.add(LintFinding.warning(

@@ -38,6 +38,7 @@ public final class Lint {
             return Optional.empty();
         }
         loaded.forEach(kit -> findings.addAll(DescriptorChecks.findings(kit)));
+        loaded.forEach(kit -> findings.addAll(TypeAdvice.findings(kit)));
         loaded.forEach(kit -> kit.findings().forEach(finding -> findings.add(LoadErrors.finding(kit, finding))));
         loaded.forEach(kit -> kit.guesses()
                 .forEach(guess ->
@@ -59,7 +60,6 @@ public final class Lint {
         List<LintFinding> findings =
                 new ArrayList<>(Files.isDirectory(path) ? ExecutableFiles.findings(path) : ScriptText.findings(path));
         findings.addAll(LifeKeeperFiles.findings(path));
-        findings.addAll(StartedByOthers.findings(path));
         try {
             List<ScriptSource> scripts = new KitSources(path).scripts();
             for (ScriptSource script : scripts) {

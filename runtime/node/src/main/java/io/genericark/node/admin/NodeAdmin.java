@@ -26,6 +26,7 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.Feature;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.node.checks.DataMonitor;
 import io.genericark.node.common.ConsensusLog;
@@ -427,7 +428,11 @@ final class NodeAdmin implements AdminService {
                 d.version(),
                 d.summary(),
                 info.source(),
-                info.abilities().stream().map(Ability::name).toList(),
+                info.abilities().stream()
+                        .filter(ability ->
+                                ability != Ability.RECOVER || !info.leftToArk().contains(KitAction.RECOVER))
+                        .map(Ability::name)
+                        .toList(),
                 info.needs(),
                 d.parameters().stream().map(spec -> parameter(info, spec)).toList(),
                 d.timeouts().restore().toMillis(),

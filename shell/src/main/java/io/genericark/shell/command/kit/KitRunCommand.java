@@ -316,6 +316,9 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
             throws TrialHost.Lost, InterruptedException {
         var loaded = load(trial);
         printErr("running {} of {} as {}, outside of the cluster", action.word(), loaded.source(), target.tag());
+        if (loaded.leftToArk().contains(action)) {
+            printErr("the kit leaves {} to ark", action.word());
+        }
         printer.open();
         var name = loaded.descriptor().name();
         var cluster = action.changes() ? cluster(action) : Optional.<ClusterSnapshot>empty();
