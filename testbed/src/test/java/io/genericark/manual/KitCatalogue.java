@@ -67,7 +67,8 @@ public final class KitCatalogue {
                 kit.policy().isEmpty() ? "" : "{}",
                 List.of(),
                 List.of(),
-                Optional.empty(), Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 kit.leftToArk());
     }
 

@@ -21,7 +21,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script kit that README shows, around a control script like that of many servers, on two nodes with a store. */
+/** The script kit that README shows, and the one without a type that it showed in 0.6.0, on two nodes with a store. */
 class ReadmeKitIT {
     private static final Tag SHOP = new Tag("shop");
 
@@ -38,6 +38,23 @@ class ReadmeKitIT {
             esac
             """;
 
+    private static final String UNDECLARED_KIT = """
+            function shopctl(ctx, verb) {
+              const result = ctx.exec(['/opt/shop/shopctl', verb]);
+              if (!result.ok) throw new Error(result.stderr);
+            }
+            export const restore = (ctx) => shopctl(ctx, 'start');
+            export const remove = (ctx) => shopctl(ctx, 'stop');
+            export const quickCheck = (ctx) => ctx.http('http://127.0.0.1:8080/').status === 200;
+            """;
+
+    private static final String SERVER = """
+            #!/bin/sh
+            cd "$(dirname "$0")"
+            echo $$ >"pid.$ARK_NODE"
+            exec python3 -m http.server PORT --bind HOST
+            """;
+
     @TempDir
     private Path root;
 
@@ -47,9 +64,32 @@ class ReadmeKitIT {
     private ScriptCluster cluster;
 
     @Test
-    void itFailsOverAfterEveryFault() throws Exception {
+    void theDaemonIsRestartedAfterACrashAndMoves() throws Exception {
         Prerequisites.requireProgram("python3", "python3");
-        try (var nodes = start()) {
+        var readme = Files.readString(Path.of(Objects.requireNonNull(System.getProperty("ark.root")), "README.md"));
+        try (var nodes = start(readme.split("```js\n", 2)[1].split("```", 2)[0], "server", SERVER)) {
+            cluster = nodes;
+            ark("resource create shop --kit shop --policy check-interval=1s");
+            assertThat(ark("resource start shop --on node-a"))
+                    .contains("shop is in service on node-a")
+                    .doesNotContain("warning");
+
+            var first = pid(A);
+            Signals.process(first, Signals.Signal.KILL);
+            eventually().until(() -> pid(A) != first && isListening());
+            awaitOnly(A);
+
+            assertThat(ark("switchover shop --to node-b --yes"))
+                    .contains("shop is in service on node-b")
+                    .doesNotContain("warning");
+            awaitOnly(B);
+        }
+    }
+
+    @Test
+    void theKitWithoutATypeFailsOverAfterEveryFault() throws Exception {
+        Prerequisites.requireProgram("python3", "python3");
+        try (var nodes = start(UNDECLARED_KIT, "shopctl", SHOPCTL)) {
             cluster = nodes;
             ark("resource create shop --kit shop --policy check-interval=1s --policy unanswered=2"
                     + " --policy restore-timeout=1h --policy remove-timeout=8s");
@@ -85,20 +125,18 @@ class ReadmeKitIT {
         }
     }
 
-    private ScriptCluster start() throws IOException {
-        var shopctl = Files.writeString(
-                root.resolve("shopctl"),
-                SHOPCTL.replace("PORT", Integer.toString(address.getPort())).replace("HOST", address.getHostString()));
-        Files.setPosixFilePermissions(shopctl, PosixFilePermissions.fromString("rwxr-xr-x"));
-        var readme = Files.readString(Path.of(Objects.requireNonNull(System.getProperty("ark.root")), "README.md"));
-        var kit = readme.split("```js\n", 2)[1].split("```", 2)[0];
-        assertThat(kit).contains("/opt/shop/shopctl", "127.0.0.1:8080");
+    private ScriptCluster start(String kit, String name, String text) throws IOException {
+        var program = Files.writeString(
+                root.resolve(name),
+                text.replace("PORT", Integer.toString(address.getPort())).replace("HOST", address.getHostString()));
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+        assertThat(kit).contains("/opt/shop/" + name, "127.0.0.1:8080");
         var nodes = new ScriptCluster(
                 root, List.of(A, B), "ark.store = \"" + Files.createDirectory(root.resolve("store")) + "\"\n");
         for (var id : List.of(A, B)) {
             Files.writeString(
                     nodes.node(id).home().resolve("scripts/shop.js"),
-                    kit.replace("/opt/shop/shopctl", shopctl.toString())
+                    kit.replace("/opt/shop/" + name, program.toString())
                             .replace("127.0.0.1:8080", address.getHostString() + ":" + address.getPort()));
         }
         nodes.start();

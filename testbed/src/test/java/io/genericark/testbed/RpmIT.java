@@ -100,13 +100,12 @@ class RpmIT {
     @Order(1)
     void bothMachinesAreUpgradedAtOnceWhileTheServiceRuns() throws Exception {
         var served = cluster.observe("rpm: upgrade of both machines at once", owner -> {
-            var service = "cat /tmp/hello." + owner + ".web/pid";
-            var before = cluster.on(owner, service);
+            var before = cluster.servicePid(owner);
             assertThat(cluster.onAll(INSTALL))
                     .contains("node-a is now online", "node-b is now online")
                     .doesNotContain("scriptlet failed");
             awaitHealth();
-            assertThat(cluster.on(owner, service)).isEqualTo(before);
+            assertThat(cluster.servicePid(owner)).isEqualTo(before);
         });
 
         assertThat(served).hasSize(1);

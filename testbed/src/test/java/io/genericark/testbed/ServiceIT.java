@@ -175,8 +175,8 @@ class ServiceIT {
     }
 
     @Test
-    void aKilledServiceFailsOverBecauseItsKitHasNoRecover() throws Exception {
-        assertMoves("kill -9 of the service", owner -> cluster.on(owner, "kill -9 " + cluster.servicePid(owner)));
+    void aKilledServiceIsStartedAgain() throws Exception {
+        assertRestarted("kill -9 of the service", owner -> cluster.on(owner, "kill -9 " + cluster.servicePid(owner)));
         cluster.on("node-c", "ark resource clear web");
     }
 

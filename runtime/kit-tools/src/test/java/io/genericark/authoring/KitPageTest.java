@@ -28,7 +28,8 @@ class KitPageTest {
                 "",
                 List.of(),
                 List.of(),
-                Optional.empty(), Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 List.of(KitAction.REMOVE, KitAction.RECOVER));
 
         assertThat(KitPage.of(kit))

@@ -1,8 +1,8 @@
 package io.genericark.kitclient.protocol;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.genericark.api.Ability;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.ParameterSpec;
@@ -40,7 +40,9 @@ public record KitInfo(
         List<Guess> guesses,
         Optional<AgentParameters> agentParameters,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> ownHash,
-@JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<KitAction> leftToArk) {
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<KitAction> leftToArk) {
     /** A kit without findings and guesses. */
     public KitInfo(
             KitDescriptor descriptor,
@@ -59,7 +61,8 @@ public record KitInfo(
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Optional.empty(), List.of());
+                Optional.empty(),
+                List.of());
     }
 
     public KitInfo {

@@ -113,7 +113,8 @@ public final class Adapters {
                 List.of(),
                 List.of(),
                 kit.agentParameters(),
-                Optional.empty(), List.of());
+                Optional.empty(),
+                List.of());
     }
 
     /** Everything on this machine that can be adapted now. */

@@ -262,7 +262,8 @@ public final class Catalogue {
                         Optional.empty(),
                         Optional.of(inUse.map(KeptKit::ownHash)
                                         .orElse(only.own().hash()))
-                                .filter(hash -> !hash.isEmpty()), Declaration.of(only.kit()).leftToArk()));
+                                .filter(hash -> !hash.isEmpty()),
+                        Declaration.of(only.kit()).leftToArk()));
             } else {
                 same.forEach(each -> refused.add(new RefusedFile(each.source(), duplicate(name, same))));
             }

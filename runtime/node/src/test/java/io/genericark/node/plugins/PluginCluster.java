@@ -223,7 +223,8 @@ final class PluginCluster implements AutoCloseable {
                         file.version().equals(INCOMPLETE) ? List.of(MISSING_CLASS) : List.of(),
                         List.of(),
                         Optional.empty(),
-                        Optional.empty());
+                        Optional.empty(),
+                        List.of());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
