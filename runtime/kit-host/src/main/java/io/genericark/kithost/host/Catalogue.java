@@ -3,6 +3,7 @@ package io.genericark.kithost.host;
 import io.genericark.api.KitException;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.plugins.PluginDirectories;
+import io.genericark.kitclient.protocol.FileWarning;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.HostSettings;
@@ -269,8 +270,11 @@ public final class Catalogue {
             }
         });
         kits = usable;
-        known = new FromHost.Ready(
-                infos, refused, adapters.families(), unloaded, scripts.warnings(), inService.heldBack());
+        List<FileWarning> warnings = new ArrayList<>(scripts.warnings());
+        infos.stream()
+                .filter(info -> scripts.installed(info.descriptor().name()).isPresent())
+                .forEach(info -> UndeclaredKits.warningAboutHome(info).ifPresent(warnings::add));
+        known = new FromHost.Ready(infos, refused, adapters.families(), unloaded, warnings, inService.heldBack());
         return known;
     }
 

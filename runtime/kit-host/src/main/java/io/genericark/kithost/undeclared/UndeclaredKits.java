@@ -1,8 +1,11 @@
 package io.genericark.kithost.undeclared;
 
 import io.genericark.api.RecoveryKit;
+import io.genericark.kitclient.protocol.FileWarning;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Observation.Type;
 import io.genericark.kithost.jar.IamPolicy;
 import io.genericark.text.SourceCode;
 import java.io.IOException;
@@ -75,6 +78,16 @@ public final class UndeclaredKits {
                                 next))
                         .stream())
                 .findFirst();
+    }
+
+    /** Lets {@code ark doctor} name the cause on the first node that is upgraded, before any start fails. */
+    public static Optional<FileWarning> warningAboutHome(KitInfo script) {
+        return Type.declaredBy(script.abilities()) == Type.UNDECLARED && leavesHomeAlone(Path.of(script.source()))
+                ? Optional.of(new FileWarning(
+                        script.source(),
+                        "runs a program as another user, but with the HOME of ark's user, where it may not find its files."
+                                + " Next: set HOME on that line, or declare type = daemon and user"))
+                : Optional.empty();
     }
 
     /** Whether a script runs a program as another user in a way that keeps {@code HOME}, and does not mention that variable. */
