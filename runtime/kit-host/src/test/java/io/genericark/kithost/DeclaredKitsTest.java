@@ -224,18 +224,19 @@ class DeclaredKitsTest {
         assertThat(removed.warning().contains("only after half")).isEqualTo(needsSignal);
     }
 
-    @Test
-    void theSignalThatItsRemoveHasSentIsNotRepeated() {
+    @ParameterizedTest
+    @ValueSource(strings = {"TERM", "USR1"})
+    void aProcessThatItsRemoveHasSignalledGetsNoSecondSignal(String signal) {
         files.file(kit + ".js", """
                 export const kit = { type: 'daemon' };
-                export const restore = (ctx) => ctx.spawn(['sh', '-c', 'trap "echo got TERM" TERM; while :; do sleep 0.1; done']);
-                export const remove = (ctx) => ctx.processes({ tag: ctx.tag, name: 'sh' }).forEach(({ pid }) => ctx.kill(pid));
-                """);
+                export const restore = (ctx) => ctx.spawn(['sh', '-c', 'trap "echo got one" TERM USR1; while :; do sleep 0.1; done']);
+                export const remove = (ctx) => ctx.processes({ tag: ctx.tag, name: 'sh' }).forEach(({ pid }) => ctx.kill(pid, '%s'));
+                """.formatted(signal));
         succeed(RESTORE);
 
         removeWithin(8_000);
 
-        assertThat(host.lastLinesOf(kit).lines()).containsOnlyOnce("got TERM");
+        assertThat(host.lastLinesOf(kit).lines()).containsOnlyOnce("got one");
     }
 
     @Test

@@ -31,7 +31,7 @@ public interface HostContext extends MarkedContext {
     /** Notes that a check fails because the service is not there at all, unlike one that runs and is sick. */
     void foundNoService();
 
-    /** Notes that the kit has sent a signal, so that ark does not send the same one again. */
+    /** Notes that the kit has sent a signal, so that ark sends no second one. */
     void signalled(long pid, Signals.Signal signal);
 
     /** Notes that a restore, recover or remove has returned a failure instead of throwing it. The kit's check then decides. */

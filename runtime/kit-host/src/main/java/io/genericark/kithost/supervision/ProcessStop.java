@@ -46,8 +46,9 @@ final class ProcessStop {
         }
     }
 
+    /** The kit has asked this process to stop in its own way. SIGCONT asks nothing. */
     void sentByTheKit(long pid, Signals.Signal sent) {
-        if (sent == signal) {
+        if (sent != Signals.Signal.CONT) {
             order.skip(pid);
         }
     }
