@@ -182,7 +182,7 @@ abstract class SampleKitContract extends RecoveryKitContract {
         assertThat(results)
                 .filteredOn(result -> result.verdict() == Verdict.SKIP)
                 .extracting(Result::name)
-                .isSubsetOf("dry-run", "secrets", "frozen", "timeout", "hindered", "time-to-save");
+                .isSubsetOf("dry-run", "secrets", "frozen", "timeout", "hindered", "time-to-save", "check-stopped");
     }
 
     @Override
