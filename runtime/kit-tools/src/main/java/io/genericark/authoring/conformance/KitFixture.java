@@ -202,7 +202,9 @@ public final class KitFixture implements AutoCloseable {
     private void repeatCheck(TestedResource resource, Outcome passing, long end)
             throws IOException, TrialHost.Lost, InterruptedException {
         Set<Outcome> waiting = Set.of(passing, Outcome.UNANSWERED);
-        while (waiting.contains(act(resource, KitAction.QUICK_CHECK).outcome()) && System.nanoTime() < end) {
+        KitAction check = KitAction.QUICK_CHECK;
+        long token = passing == Outcome.HEALTHY ? 0 : epoch; // the check of a stop may change nothing
+        while (waiting.contains(act(resource, check, timeout(check), token).outcome()) && System.nanoTime() < end) {
             Thread.sleep(BETWEEN_CHECKS_MILLIS);
         }
     }
@@ -314,7 +316,7 @@ public final class KitFixture implements AutoCloseable {
     /** Checks a resource that should be stopped. Without an epoch, the kit of a daemon is asked although no process is left. */
     FromHost.Finished checkStopped() throws Exception {
         KitAction check = KitAction.QUICK_CHECK;
-        return act(first(), check, timeout(check), type() == Type.DAEMON ? 0 : epoch);
+        return act(first(), check, timeout(check), type() == Type.UNDECLARED ? epoch : 0);
     }
 
     /** @param next the advice, unless the kit is a daemon's and has no process left */

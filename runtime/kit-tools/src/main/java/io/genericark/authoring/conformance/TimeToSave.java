@@ -23,7 +23,9 @@ import java.util.stream.Collectors;
  * instead. SIGKILL during that delay would also have hit a service that was saving.
  */
 final class TimeToSave {
-    private static final Duration LONGEST_DELAY = Duration.ofSeconds(6);
+    /** Less than the five seconds that servers commonly grant their open requests on purpose. */
+    private static final Duration LONGEST_DELAY = Duration.ofSeconds(4);
+
     private static final long PAUSE_MILLIS = 2;
 
     private TimeToSave() {}
