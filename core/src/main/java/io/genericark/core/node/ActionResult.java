@@ -36,7 +36,9 @@ public record ActionResult(
         STOPPED,
         /** The remove of an undeclared kit has returned its failure instead of throwing it. */
         RETURNED_FAILURE,
-        /** The recover has timed out, and the main processes that it found are still there. */
+        /** The remove has failed, and the kit-host has then seen the resource's processes end. */
+        PROCESSES_ENDED,
+        /** The recover has timed out while it waited for the end of the main processes, which are still there. */
         SAME_PROCESSES
     }
 

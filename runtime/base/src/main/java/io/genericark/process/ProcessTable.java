@@ -27,6 +27,7 @@ public final class ProcessTable {
 
     private static final Path PROC = Path.of("/proc");
     private static final String TCP_LISTEN = "0A";
+    private static final long STOP_SIGNALS = (1L << (2 - 1)) | (1L << (3 - 1)) | (1L << (15 - 1));
 
     private ProcessTable() {}
 
@@ -167,6 +168,21 @@ public final class ProcessTable {
             return !Platform.isWindows()
                     && ProcessStat.parse(text(PROC.resolve(Long.toString(pid), "stat")))
                             .catchesSigterm();
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+
+    /** Whether a process was sent SIGINT, SIGQUIT or SIGTERM and has not taken it, as a frozen one cannot. False where that is not known. */
+    public static boolean holdsStopSignal(long pid) {
+        try {
+            return !Platform.isWindows()
+                    && text(PROC.resolve(Long.toString(pid), "status"))
+                            .lines()
+                            .filter(line -> line.startsWith("ShdPnd:")) // source: proc_pid_status(5)
+                            .map(line -> Long.parseUnsignedLong(
+                                    line.substring(line.indexOf(':') + 1).strip(), 16))
+                            .anyMatch(pending -> (pending & STOP_SIGNALS) != 0);
         } catch (IOException ended) {
             return false;
         }

@@ -11,6 +11,8 @@ import static org.awaitility.Awaitility.await;
 import io.genericark.api.Ownership;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.MarkedProcesses;
@@ -207,6 +209,36 @@ class LeftoversTest {
 
         assertThat(directory.resolve("scripts/shop/saved")).exists();
         assertThat(removed.outcome()).isEqualTo(outcome);
+    }
+
+    @Test
+    void aSignalOfCtxKillIsNeverRepeated() {
+        new ScriptFiles(directory).file("shop.js", """
+                export const restore = (ctx) => void ctx.spawn(['sh', '-c',
+                  'trap "echo TERM >>DIR/signals" TERM; touch DIR/up; while :; do sleep 0.1; done']);
+                export const remove = (ctx) => ctx.processes({ tag: ctx.tag, name: 'sh' }).forEach(({ pid }) => ctx.kill(pid));
+                """.replace("DIR", directory.toString()));
+        host.run("shop", RESTORE, "web", "", OWNED);
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(directory.resolve("up")));
+
+        assertThat(host.run("shop", REMOVE, "web", "", OWNED, 8_000).outcome()).isEqualTo(Outcome.OK);
+
+        assertThat(directory.resolve("signals")).hasContent("TERM");
+    }
+
+    /** The first recover waits for a frozen server that it has asked to stop. The second one waits for something else. */
+    @ParameterizedTest
+    @CsvSource({"kill -STOP $(cat pid); sleep 0.3; kill $(cat pid), SAME_PROCESSES", "true, NONE"})
+    void aRecoverHasWaitedForAServerOnlyIfItHasAskedItToStop(String first, Observation.Detail detail) {
+        new ScriptFiles(directory)
+                .executable("shop", "recover", first + "; sleep 600")
+                .executable("shop", "server", SAVING.formatted(""))
+                .restoring("shop", "./server & echo $! > pid; until [ -e up ]; do sleep 0.05; done");
+        host.run("shop", RESTORE, "web", "", OWNED);
+
+        var recovered = host.run("shop", KitAction.RECOVER, "web", "", OWNED, 5_000);
+
+        assertThat(recovered.observation().orElseThrow().detail()).isEqualTo(detail);
     }
 
     @Test

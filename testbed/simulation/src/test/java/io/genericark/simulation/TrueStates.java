@@ -125,12 +125,18 @@ final class TrueStates {
     private ActionResult.Detail detail(ActionOrder order, ActionResult result) {
         if (!world.kitsDeclare || result.outcome() != Outcome.FAILED) {
             return ActionResult.Detail.NONE;
+        } else if (order.action() == Action.REMOVE && kind(order.tag()) == Kind.DAEMON && hasEnded(order.tag())) {
+            return ActionResult.Detail.PROCESSES_ENDED;
         } else if (order.action() == Action.REMOVE) {
             return order.actionId() % 2 == 0 ? ActionResult.Detail.RETURNED_FAILURE : ActionResult.Detail.NONE;
         }
-        return order.action() == Action.PROBE && !machine.acting.has(order.tag()) && !machine.remains.runs(order.tag())
+        return order.action() == Action.PROBE && hasEnded(order.tag())
                 ? ActionResult.Detail.STOPPED
                 : ActionResult.Detail.NONE;
+    }
+
+    private boolean hasEnded(Tag tag) {
+        return !machine.acting.has(tag) && !machine.remains.runs(tag);
     }
 
     /** Whether a resource may fall sick, which it does not after a stop has found it healthy. */

@@ -60,7 +60,7 @@ record StopRule(StopContract contract, boolean hasLeftNothing, Step undoing, Pre
             case PENDING -> needsProbeFirst(progress) ? Step.PROBE : Step.REMOVE;
             case SUCCEEDED -> isProbed(progress) ? unlessHealthy(progress, time) : Step.STOPPED;
             case DOUBTFUL -> Step.PROBE;
-            case FAILED -> afterFailure(progress, time);
+            case FAILED, FAILED_BUT_ENDED -> afterFailure(progress, time);
             case NEEDLESS, REPEATED, CONFIRMED -> Step.STOPPED;
         };
     }
@@ -90,7 +90,8 @@ record StopRule(StopContract contract, boolean hasLeftNothing, Step undoing, Pre
             return Step.RELEASE;
         }
         if (needsNoKit(progress)) {
-            var hasEndedIt = progress.release() == Release.SUCCEEDED && !contract.hasEscaped();
+            var hasEndedIt = (progress.release() == Release.SUCCEEDED || progress.remove() == Remove.FAILED_BUT_ENDED)
+                    && !contract.hasEscaped();
             var needsCheck = mayProbe() && (contract.isCheckTrusted() || !hasEndedIt);
             return needsCheck ? unlessHealthy(progress, time) : Step.STOPPED;
         } else if (!mayProbe()) {

@@ -98,7 +98,8 @@ final class StoppingService {
                     .probing(step.now, step.now)
                     .withWarning(failure(resource, result.reason())));
         } else if (result.outcome() != ActionResult.Outcome.OK) {
-            return removeFailed(step, resource, local, result.reason());
+            var how = result.detail() == ActionResult.Detail.PROCESSES_ENDED ? Remove.FAILED_BUT_ENDED : Remove.FAILED;
+            return failed(step, resource, local, how, result.reason());
         }
         var running = local.running();
         var progress = stop.progress().with(Remove.SUCCEEDED);
@@ -122,8 +123,13 @@ final class StoppingService {
     }
 
     static LocalResource removeFailed(NodeStep step, Resource resource, LocalResource local, String reason) {
+        return failed(step, resource, local, Remove.FAILED, reason);
+    }
+
+    private static LocalResource failed(
+            NodeStep step, Resource resource, LocalResource local, Remove how, String reason) {
         var stop = attempt(step, local);
-        stop = stop.withProgress(stop.progress().with(Remove.FAILED)).withReason(failure(resource, reason));
+        stop = stop.withProgress(stop.progress().with(how)).withReason(failure(resource, reason));
         return conclude(step, resource, local, stop);
     }
 
@@ -230,7 +236,7 @@ final class StoppingService {
     }
 
     private static LocalResource release(NodeStep step, Resource resource, LocalResource local, Stopping stop) {
-        var why = stop.progress().remove() == Remove.FAILED
+        var why = stop.progress().remove() == Remove.FAILED || stop.progress().remove() == Remove.FAILED_BUT_ENDED
                 ? stop.reason()
                 : unconfirmed(resource, local, stop.progress());
         step.note(Severity.ERROR, Message.of("{}; removing it by force", Message.unstructured(why)));

@@ -52,6 +52,7 @@ public record Observation(
         NONE,
         STOPPED,
         RETURNED_FAILURE,
+        PROCESSES_ENDED,
         SAME_PROCESSES
     }
 

@@ -452,7 +452,7 @@ final class ActionContext implements HostContext {
     @Override
     public void signalled(long pid, Signals.Signal signal) {
         Supervision current = supervision;
-        if (request.action() == KitAction.REMOVE && current != null) {
+        if (request.action().changes() && current != null) {
             current.signalled(pid, signal);
         }
     }

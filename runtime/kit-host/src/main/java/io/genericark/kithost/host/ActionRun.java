@@ -21,6 +21,7 @@ import io.genericark.kithost.supervision.KitCalls;
 import io.genericark.kithost.supervision.Reply;
 import io.genericark.kithost.supervision.ServiceProcesses;
 import io.genericark.kithost.supervision.Supervision;
+import io.genericark.process.ProcessTable;
 import io.genericark.process.Uninterruptibly;
 import java.time.Duration;
 import java.util.Arrays;
@@ -134,16 +135,17 @@ final class ActionRun {
         List<Long> before = request.action() == KitAction.RECOVER ? processes.main() : List.of();
         KitCall.Answer answer = call(catalogue);
         Thread.interrupted(); // the kit is done, and an interrupted thread cannot read files
+        Supervision last = Objects.requireNonNullElseGet(supervision, this::undeclared);
         Supervision.Result result;
         try {
-            result =
-                    Objects.requireNonNullElseGet(supervision, this::undeclared).finish(reply(answer));
+            result = last.finish(reply(answer));
         } catch (InterruptedException e) {
             return whenThrown(e);
         }
         boolean hasWaitedInVain = answer.outcome() == Outcome.TIMED_OUT
                 && !before.isEmpty()
-                && processes.main().containsAll(before);
+                && processes.main().containsAll(before)
+                && (last.hasWaitedForTheEnd() || processes.all().stream().anyMatch(ProcessTable::holdsStopSignal));
         observation = result.observation().map(seen -> hasWaitedInVain ? seen.with(Detail.SAME_PROCESSES) : seen);
         leftovers = result.leftovers();
         return answer(result.reply());

@@ -40,6 +40,7 @@ final class DaemonSupervision extends DeclaredSupervision {
 
     private final ServiceOutput logFiles = new ServiceOutput();
     private Processes processes = Processes.SEEN;
+    private volatile boolean hasBegunStop;
 
     DaemonSupervision(DeclaredResource resource, Declaration declaration) {
         super(resource, declaration);
@@ -180,6 +181,7 @@ final class DaemonSupervision extends DeclaredSupervision {
     private Reply stopWithin(KitCalls calls, Duration timeout) throws InterruptedException {
         long since = Boottime.nanos();
         HostContext ctx = calls.context();
+        hasBegunStop = true;
         resource.output().adopt(resource.processes(), resource.work());
         resource.stop(declaration.stopSignal()).wake();
         boolean hasRemove = declaration.has(KitAction.REMOVE);
@@ -233,8 +235,15 @@ final class DaemonSupervision extends DeclaredSupervision {
     }
 
     @Override
+    public boolean hasWaitedForTheEnd() {
+        return hasBegunStop;
+    }
+
+    @Override
     public void signalled(long pid, Signals.Signal signal) {
-        resource.stop(declaration.stopSignal()).sentByTheKit(pid, signal);
+        if (hasBegunStop) {
+            resource.stop(declaration.stopSignal()).sentByTheKit(pid, signal);
+        }
     }
 
     @Override

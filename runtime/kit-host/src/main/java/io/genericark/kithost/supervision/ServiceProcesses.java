@@ -24,7 +24,7 @@ public record ServiceProcesses(Set<ProcessMarker> marks) {
         return !MarkedProcesses.members(marks).isEmpty();
     }
 
-    List<Long> all() {
+    public List<Long> all() {
         return MarkedProcesses.carrying(marks);
     }
 
@@ -52,7 +52,7 @@ public record ServiceProcesses(Set<ProcessMarker> marks) {
         return !ProcessTable.pipeReaders(others).contains(pid);
     }
 
-    public static Stream<Long> ancestors(long pid) {
+    private static Stream<Long> ancestors(long pid) {
         return Stream.iterate(parent(pid), Optional::isPresent, known -> known.flatMap(ServiceProcesses::parent))
                 .map(Optional::orElseThrow);
     }

@@ -37,6 +37,11 @@ public interface Supervision {
     /** Completes the action, after the last version has replied. */
     Result finish(Reply reply) throws InterruptedException;
 
+    /** Whether a recover has asked the service to stop, or has met one that answers nothing. One that waits for a reload has done neither. */
+    default boolean hasWaitedForTheEnd() {
+        return false;
+    }
+
     /** A start has left a process, which writes to these files. Any thread. */
     default void leftProcess(List<Path> outputFiles) {}
 

@@ -5,6 +5,7 @@ import io.genericark.process.Boottime;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.Platform;
 import io.genericark.process.ProcessMarker;
+import io.genericark.process.ProcessStat;
 import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import java.time.Duration;
@@ -16,14 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
  * Ends the processes of a resource that outlast its {@code remove}. Each gets one SIGTERM, and SIGKILL when its time to save is over.
  *
- * <p>ark cannot see whether the remove has sent a signal, and a second one makes many servers drop their work. So a process with a handler,
- * and its descendants, get SIGTERM only after half of the time, and then have the whole time again. All others get it after two seconds.
- * What is visibly shutting down gets none. For one thread at a time.
+ * <p>ark cannot always see whether the remove has sent a signal, and a second one makes many servers drop their work. So while a process with a
+ * handler is left, SIGTERM comes only after half of the time, and the processes then have the whole time again. Otherwise it comes after two
+ * seconds. What is visibly shutting down gets none. For one thread at a time.
  */
 final class RemainingProcesses {
     private static final Duration BY_ITSELF = Duration.ofSeconds(2);
@@ -39,8 +41,9 @@ final class RemainingProcesses {
         /** The node orders it again if a process needs more time. */
         REPEATABLE,
         FINAL,
-        /** The main process had ended or did not answer, so none is saving because of the remove. */
+        /** The main process had ended, so none is saving because of the remove. */
         OF_A_DEAD_SERVICE,
+        /** It has failed for a service that had ended, or did not answer. */
         FAILED_FOR_A_DEAD_SERVICE
     }
 
@@ -66,6 +69,10 @@ final class RemainingProcesses {
     /** What a late SIGTERM has taken from the time to save. */
     private long extraMillis;
 
+    private final Set<Long> asked = ConcurrentHashMap.newKeySet();
+    private boolean hasFoundAny;
+    private boolean wasLate;
+
     /** Records the processes of a resource on this node. Call it before the remove. */
     RemainingProcesses(ProcessMarker node, String tag) {
         this.marks = Set.of(node, new ProcessMarker("ARK_TAG", tag));
@@ -90,26 +97,26 @@ final class RemainingProcesses {
                 ? 0
                 : Math.min(BY_ITSELF.toMillis(), timeLeft.toMillis() / 2);
         boolean mayBeSaving = !isResumed && (remove == Remove.REPEATABLE || remove == Remove.FINAL);
-        Set<Long> late = new HashSet<>();
         List<Long> running = MarkedProcesses.carrying(marks);
+        hasFoundAny |= !running.isEmpty();
         for (long waited = 0; !running.isEmpty() && waited < longest; waited = (Boottime.nanos() - start) / 1_000_000) {
             stillListening = waited < patience ? wasListening : ProcessTable.listening(wasListening);
             wrappers.observe(children(Set.copyOf(running)));
+            // all wait together, because a server may need its tunnel or proxy to save
+            boolean waitsForHandler = mayBeSaving && running.stream().anyMatch(this::mayHaveBeenAsked);
             for (long pid : overlooked(running)) {
                 dueMillis.putIfAbsent(pid, waited + patience);
                 if (!isResumed && waited < dueMillis.get(pid)) {
                     continue;
                 }
-                boolean mayHaveBeenAsked = mayBeSaving && isOfAHandler(pid);
-                if (waited >= longest / 2 || !(mayHaveBeenAsked || isFinishing(pid, running))) {
+                if (waited >= longest / 2 || !(waitsForHandler || isFinishing(pid, running))) {
                     terminate(pid);
-                    if (mayHaveBeenAsked) {
-                        late.add(pid);
-                    }
-                } else if (mayHaveBeenAsked) {
-                    Signals.process(pid, Signals.Signal.CONT); // it may hold the signal of the remove
+                    wasLate |= waitsForHandler;
                 }
             }
+            running.stream()
+                    .filter(ProcessTable::holdsStopSignal)
+                    .forEach(pid -> Signals.process(pid, Signals.Signal.CONT));
             Thread.sleep(Math.min(Math.clamp(waited / 10, 1, LONGEST_PAUSE_MILLIS), longest - waited));
             running = MarkedProcesses.carrying(marks);
         }
@@ -118,15 +125,31 @@ final class RemainingProcesses {
         }
         List<String> names = ServiceProcesses.names(running);
         extraMillis = longest / 2 - patience;
-        if (remove == Remove.REPEATABLE && extraMillis > 0 && running.stream().anyMatch(late::contains)) {
+        if (remove == Remove.REPEATABLE && !isResumed && wasLate && extraMillis > 0) {
             return new Result(List.of(), Signals.Signal.TERM, List.of(), names);
         }
         var left = MarkedProcesses.killEach(List.of(marks), BY_FORCE).left();
         return new Result(names, Signals.Signal.KILL, ServiceProcesses.names(left), List.of());
     }
 
-    private boolean isOfAHandler(long pid) {
-        return hadHandler.contains(pid) || ServiceProcesses.ancestors(pid).anyMatch(hadHandler::contains);
+    /** A frozen process that holds no signal has not been asked. */
+    private boolean mayHaveBeenAsked(long pid) {
+        return hadHandler.contains(pid) && (!ProcessStat.isStopped(pid) || ProcessTable.holdsStopSignal(pid));
+    }
+
+    /** The kit has sent this process a signal that asks it to stop. */
+    void askedByTheKit(long pid) {
+        asked.add(pid);
+    }
+
+    /** Whether any process has outlasted the remove. */
+    boolean hasFoundAny() {
+        return hasFoundAny;
+    }
+
+    /** Whether a process has got SIGTERM only after half of the time. */
+    boolean wasLate() {
+        return wasLate;
     }
 
     /** The processes that still need SIGTERM. Windows has no such signal, and would kill them. */
@@ -148,7 +171,8 @@ final class RemainingProcesses {
 
     /** A program that gives up its handler or closes its last port has received SIGTERM, and a second one may end it at once. Its children are left to it. */
     private boolean isShuttingDown(long pid, Set<Long> all) {
-        return (hadHandler.contains(pid) && !ProcessTable.catchesSigterm(pid))
+        return asked.contains(pid)
+                || (hadHandler.contains(pid) && !ProcessTable.catchesSigterm(pid))
                 || (wasListening.contains(pid) && !stillListening.contains(pid))
                 || parent(pid, all)
                         .filter(parent -> isShuttingDown(parent, all))

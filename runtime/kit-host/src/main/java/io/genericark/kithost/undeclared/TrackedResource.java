@@ -60,7 +60,8 @@ final class TrackedResource {
     private boolean hadProcessesBeforeCheck;
     private boolean hasSpawned;
     private boolean wasHealthy;
-    private boolean isDeadOrSilent;
+    private boolean isDead;
+    private boolean isSilent;
     private boolean lacksOwnHome;
     private List<ProcessHandle> examinedForHome = List.of();
     private @Nullable UnfinishedStop unfinishedStop;
@@ -99,7 +100,8 @@ final class TrackedResource {
         output = new ServiceOutput();
         hasSpawned = false;
         wasHealthy = false;
-        isDeadOrSilent = false;
+        isDead = false;
+        isSilent = false;
         stop = Stop.NOT_BEGUN;
         record(record.restoring());
     }
@@ -116,7 +118,10 @@ final class TrackedResource {
         secretsOfStart = secrets;
         List<ProcessHandle> before = main.known();
         boolean hasAny = main.search();
-        isDeadOrSilent &= before.containsAll(main.known());
+        if (!before.containsAll(main.known())) {
+            isDead = false;
+            isSilent = false;
+        }
         if (hasAny) {
             main.known().forEach(process -> output.addOf(process.pid()));
             record(record.with(ProcessHistory.STARTED));
@@ -145,7 +150,8 @@ final class TrackedResource {
 
     void afterCheck(Outcome outcome) {
         wasHealthy = outcome.isInService();
-        isDeadOrSilent = outcome == Outcome.UNANSWERED || (outcome == Outcome.FAILED && !hadProcessesBeforeCheck);
+        isDead = outcome == Outcome.FAILED && !hadProcessesBeforeCheck;
+        isSilent = outcome == Outcome.UNANSWERED;
         stop = Stop.NOT_BEGUN;
         unfinishedStop = null;
         if (wasHealthy) {
@@ -231,9 +237,14 @@ final class TrackedResource {
         lookForSteps();
     }
 
-    /** Whether a remove may have reached a main process that can act on it. */
-    boolean mayBeSaving() {
-        return !isDeadOrSilent;
+    /** Whether the last check has failed after the main processes had ended. */
+    boolean isDead() {
+        return isDead;
+    }
+
+    /** Whether the service has left the last check unanswered. */
+    boolean isSilent() {
+        return isSilent;
     }
 
     @Nullable

@@ -16,6 +16,7 @@ import io.genericark.kithost.supervision.KitCalls;
 import io.genericark.kithost.supervision.Reply;
 import io.genericark.kithost.supervision.Supervision;
 import io.genericark.kithost.undeclared.RemainingProcesses.Remove;
+import io.genericark.process.Signals;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -35,9 +36,11 @@ public final class UndeclaredSupervision implements Supervision {
     private final UndeclaredResources resources;
     private final TrackedResource tracked;
     private @Nullable RecoveryKit called;
-    private @Nullable RemainingProcesses remaining;
+    private volatile @Nullable RemainingProcesses remaining;
     private List<String> leftovers = List.of();
     private boolean hasBegun;
+    private boolean hasEndedProcesses;
+    private volatile boolean hasSentStopSignal;
 
     UndeclaredSupervision(ActionRequest request, HostContext ctx, UndeclaredResources resources) {
         this.request = request;
@@ -128,9 +131,7 @@ public final class UndeclaredSupervision implements Supervision {
         boolean isTrial = request.facts().equals(ClusterFacts.NONE);
         var result = processes.end(
                 isTrial ? Collections.min(List.of(ctx.timeLeft(), LEFTOVERS_OF_A_TRIAL)) : ctx.timeLeft(),
-                !tracked.mayBeSaving()
-                        ? (removed.isOk() ? Remove.OF_A_DEAD_SERVICE : Remove.FAILED_FOR_A_DEAD_SERVICE)
-                        : request.isConfirmedLater() && !request.traced() ? Remove.REPEATABLE : Remove.FINAL);
+                circumstances(removed));
         if (!result.saving().isEmpty()) {
             tracked.setUnfinishedStop(new TrackedResource.UnfinishedStop(removed, processes));
             return Reply.of(
@@ -139,11 +140,12 @@ public final class UndeclaredSupervision implements Supervision {
         }
         String ended = String.join(", ", result.ended());
         if (!removed.isOk()) {
-            return ended.isEmpty()
-                    ? removed
-                    : removed.with(
-                            removed.outcome(),
-                            removed.reason() + "; ark then sent SIG" + result.signal() + " to " + ended);
+            hasEndedProcesses = processes.hasFoundAny() && result.left().isEmpty();
+            String done = ended.isEmpty() ? "" : "; ark then sent SIG" + result.signal() + " to " + ended;
+            String advice = processes.wasLate()
+                    ? " after half of remove-timeout, a delay that type = daemon without a remove avoids"
+                    : "";
+            return removed.with(removed.outcome(), removed.reason() + done + advice);
         }
         leftovers = result.ended();
         if (!result.left().isEmpty()) {
@@ -158,6 +160,15 @@ public final class UndeclaredSupervision implements Supervision {
                     + " and delete remove, so that ark sends the signal at once");
         }
         return removed;
+    }
+
+    private Remove circumstances(Reply removed) {
+        if (!removed.isOk() && (tracked.isDead() || tracked.isSilent())) {
+            return Remove.FAILED_FOR_A_DEAD_SERVICE;
+        } else if (tracked.isDead()) {
+            return Remove.OF_A_DEAD_SERVICE;
+        }
+        return request.isConfirmedLater() && !request.traced() ? Remove.REPEATABLE : Remove.FINAL;
     }
 
     /** Has no observation if the kit was not called, unless the node has to decide on a remove without it. */
@@ -197,7 +208,7 @@ public final class UndeclaredSupervision implements Supervision {
                 abilities.contains(Ability.NOTHING_TO_RELEASE) || abilities.contains(Ability.ADDRESS),
                 Observation.Type.UNDECLARED,
                 tracked.lacksOwnHome() || resources.leavesHomeAlone(called),
-                reply.detail());
+                hasEndedProcesses ? Detail.PROCESSES_ENDED : reply.detail());
         return new Result(hasEnded ? endedEarly(reply) : reply, Optional.of(seen), leftovers);
     }
 
@@ -217,6 +228,22 @@ public final class UndeclaredSupervision implements Supervision {
     private boolean isUndecided(Check declared) {
         return request.facts().check().policy() == CheckFacts.Policy.AUTO
                 && (declared == Check.UNDECLARED || declared == Check.PROMISED);
+    }
+
+    @Override
+    public void signalled(long pid, Signals.Signal signal) {
+        if (Set.of(Signals.Signal.TERM, Signals.Signal.INT, Signals.Signal.QUIT).contains(signal)) {
+            hasSentStopSignal = true;
+        }
+        RemainingProcesses processes = remaining;
+        if (processes != null && signal == Signals.Signal.TERM) {
+            processes.askedByTheKit(pid);
+        }
+    }
+
+    @Override
+    public boolean hasWaitedForTheEnd() {
+        return hasSentStopSignal || tracked.isSilent();
     }
 
     @Override

@@ -76,8 +76,8 @@ public final class PolicyTable {
                             Policy::withRemoveTimeoutMillis,
                             """
             How long the kit may take to stop the resource gracefully.
-            If `remove` takes longer, the node stops the resource by force. Processes that a successful `remove` leaves
-            running get SIGTERM after 2 s, and SIGKILL when this time is over."""),
+            After that, the node stops the resource by force, and a [daemon](../kits/types.md) gets SIGKILL. Processes that the `remove` of a
+            [kit without a type](../kits/undeclared.md#processes-that-outlast-a-remove) has left may get half as much again."""),
                     new Row<>(
                             "check-after-remove",
                             PolicyType.oneOf(CheckAfterRemove.class),
