@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 public final class EnglishProse {
     private static final Pattern COMMAND = Pattern.compile(
             "(?<!start |stop |restart |upgrade |of )\\b(ark (?!(on|there|here|is|was|runs|reads)\\b)|systemctl |modprobe |findmnt |mkdir |fuser "
-                    + "|firewall-cmd |aws |chronyc |timedatectl |ausearch |restorecon |semanage |cibadmin |cibsecret |cluster set )"
+                    + "|firewall-cmd |aws |chronyc |timedatectl |ausearch |restorecon |semanage |cibadmin |cibsecret |lkcli |cluster set )"
                     + "(?:(?![;,.:] | or | on )[ -~])*");
     private static final Pattern TWO_WORDS =
             Pattern.compile("(?<![-\\w./=])[A-Za-z][a-z]+,? [a-z]{2,}(?![-\\w=/]|\\.\\w)");

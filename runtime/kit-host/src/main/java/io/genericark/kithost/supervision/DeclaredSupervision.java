@@ -104,11 +104,12 @@ abstract class DeclaredSupervision implements Supervision {
                     Outcome.BROKEN, String.join(", ", result.left()) + " is still running and cannot be killed");
         } else if (!result.killed().isEmpty()) {
             calls.context()
-                    .warn(String.join(", ", result.killed()) + " did not end within "
-                            + timeout.plusMillis(500).toSeconds()
-                            + " s, so ark killed it, and it may have lost data. Next: if it was still saving, raise the policy"
-                            + " remove-timeout; otherwise make it end at " + signal
-                            + ", which a wrapper with a trap must pass on");
+                    .warn(
+                            String.join(", ", result.killed()) + " did not end within "
+                                    + timeout.plusMillis(500).toSeconds()
+                                    + " s, so ark killed it, and it may have lost data. Next: if it was still saving, raise the policy"
+                                    + " remove-timeout; otherwise make it end at " + signal
+                                    + ", or choose another signal with stopSignal. A wrapper with a trap must pass the signal on");
         } else if (!result.late().isEmpty()) {
             calls.context()
                     .warn(String.join(", ", result.late()) + " outlived "

@@ -270,7 +270,13 @@ class StandbyMonitorTest implements StrictCheckPort {
         return List.of(
                 kit("ebs-volume", "{}", Ability.STANDBY_CHECK),
                 kit("web", "", Ability.STANDBY_CHECK),
-                kit("drbd", "", Ability.STANDBY_CHECK, Ability.DATA_CHECK, Ability.CHECK_AFTER_REMOVE),
+                kit(
+                        "drbd",
+                        "",
+                        Ability.QUICK_CHECK,
+                        Ability.STANDBY_CHECK,
+                        Ability.DATA_CHECK,
+                        Ability.CHECK_AFTER_REMOVE),
                 kit("old", "", Ability.QUICK_CHECK));
     }
 
