@@ -193,6 +193,7 @@ public enum MessageId {
     OUTAGE_WITH_ADVICE(2108, "{} is not in service on any node: {}. Next: {}"),
     GIVEN_UP(2109, "{} of {} failed on {}: {}"),
     NOT_RETRIED_UNTIL_CLEARED(2110, "{} failed on {}; it is not retried there until cleared"),
+    RETRIED_IF_NO_OTHER(2110, "{} failed on {}; it is tried there again if no other node can start it"),
     FAILURES_CLEARED(2111, "failures of {} forgotten"),
     SERVICE_STABLE(2112, "{} is stable on {}; older failures on other nodes are cleared"),
     SERVICE_RETRIED(2113, "{} is tried again after {} s"),

@@ -106,13 +106,44 @@ public interface KitContext {
     }
 
     /**
-     * Whether another resource of the service names an IP address on this node, and so may add it when the service starts.
+     * Whether the start of the service may add an IP address to this node: another resource names it, or this one depends on another.
      *
      * @param address an IPv4 address in dotted form
      * @return false outside of a restore and of {@link MovePreparation#prepareMove}
      * @since 0.7.0
      */
-    default boolean isNamedByService(String address) {
+    default boolean mayBeAddedByService(String address) {
+        return false;
+    }
+
+    /**
+     * Whether the move that is being prepared belongs to {@code ark node drain --force}, so that the operator accepts the loss of clients.
+     *
+     * @return false outside of {@link MovePreparation#prepareMove}
+     * @since 0.7.0
+     */
+    default boolean isMoveForced() {
+        return false;
+    }
+
+    /**
+     * Whether the move that is being prepared must not wait, because the owner is stopping or sick, or a drill gives the service back. The
+     * target then has 15 seconds, whatever {@link #timeLeft} says.
+     *
+     * @return false outside of {@link MovePreparation#prepareMove}
+     * @since 0.7.0
+     */
+    default boolean isMoveUrgent() {
+        return false;
+    }
+
+    /**
+     * Whether an operator has asked for this preflight, as with {@code ark doctor}.
+     *
+     * @return false for the periodic preflight, for a rehearsal, and for every other action
+     * @since 0.7.0
+     */
+    default boolean isPreflightRequested() {
         return false;
     }
 

@@ -34,6 +34,9 @@ public final class ContractContext implements KitContext {
     private volatile Optional<Duration> patience = Optional.empty();
     private volatile boolean isUntouched;
     private volatile boolean hasGivenWay;
+    private volatile boolean isMoveForced;
+    private volatile boolean isMoveUrgent;
+    private volatile boolean isPreflightRequested;
     private volatile List<String> shared = List.of();
     private volatile List<String> addresses = List.of();
     private volatile Ownership ownership = Ownership.UNKNOWN;
@@ -124,8 +127,41 @@ public final class ContractContext implements KitContext {
     }
 
     @Override
-    public boolean isNamedByService(String address) {
+    public boolean mayBeAddedByService(String address) {
         return addresses.contains(address);
+    }
+
+    /** Says that the move belongs to a forced drain. */
+    public ContractContext forced() {
+        this.isMoveForced = true;
+        return this;
+    }
+
+    @Override
+    public boolean isMoveForced() {
+        return isMoveForced;
+    }
+
+    /** Says that the move must not wait. */
+    public ContractContext urgent() {
+        this.isMoveUrgent = true;
+        return this;
+    }
+
+    @Override
+    public boolean isMoveUrgent() {
+        return isMoveUrgent;
+    }
+
+    /** Says that an operator has asked for the preflight. */
+    public ContractContext requested() {
+        this.isPreflightRequested = true;
+        return this;
+    }
+
+    @Override
+    public boolean isPreflightRequested() {
+        return isPreflightRequested;
     }
 
     /** Whether the kit has given way. */

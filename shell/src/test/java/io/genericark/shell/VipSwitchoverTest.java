@@ -12,6 +12,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
+import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,28 +103,25 @@ class VipSwitchoverTest {
     }
 
     @Test
-    void aPlanAndAForcedMoveWarnOfLostClients() {
+    void aMoveThatCutsOffClientsIsRefusedUnlessForced() {
         restore("cross-region-tgw");
+        var id = ark("switchover", "vip", "--to", "node-b", "--plan", "-o", "name")
+                .out()
+                .strip();
         cutOffOtherRegions();
-        cluster.state().nodes().keySet().forEach(node -> cluster.submit(new Command.ConfirmVoters(node, 1, 1)));
 
         for (var ran : List.of(
-                ark("switchover", "vip", "--to", "node-b", "--plan"),
-                ark("node", "drain", "node-a", "--plan"),
-                ark("node", "remove", "node-a", "--plan", "--yes"),
-                ark("switchover", "vip", "--to", "node-b", "--yes", "--force"))) {
-            assertThat(ran.err())
-                    .containsIgnoringWhitespaces("warning: on node-b, vip would lose clients", "vpc-c c-az1");
+                ark("switchover", "vip", "--to", "node-b", "--yes"),
+                ark("switchover", "vip", "--to", "node-b"),
+                ark("apply", id))) {
+            assertThat(ran.code()).isEqualTo(Exit.REFUSED.code());
+            assertThat(ran.err()).containsIgnoringWhitespaces("would lose clients", "vpc-c c-az1", "add --force");
         }
-        assertThat(owner()).isEqualTo(FakeCluster.B);
-    }
+        assertThat(owner()).isEqualTo(FakeCluster.A);
 
-    @Test
-    void anOrdinaryMoveLeavesTheJudgementToItsTarget() {
-        restore("cross-region-tgw");
-        cutOffOtherRegions();
-
-        assertThat(ark("switchover", "vip", "--to", "node-b", "--yes").err()).doesNotContain("would lose");
+        assertThat(ark("switchover", "vip", "--to", "node-b", "--yes", "--force")
+                        .err())
+                .containsIgnoringWhitespaces("warning: on node-b, vip would lose");
         assertThat(owner()).isEqualTo(FakeCluster.B);
     }
 
@@ -135,9 +133,46 @@ class VipSwitchoverTest {
                 .contains("Writes in AWS");
         cutOffOtherRegions();
 
-        assertThat(ark("switchover", "vip", "node-b", "--at", "+1h").err())
+        var refused = ark("switchover", "vip", "node-b", "--at", "+1h");
+
+        assertThat(refused.code()).isEqualTo(Exit.REFUSED.code());
+        assertThat(refused.err()).containsIgnoringWhitespaces("would lose clients", "vpc-c c-az1", "add --force");
+        assertThat(cluster.state().policies().switchovers()).isEmpty();
+
+        assertThat(ark("switchover", "vip", "node-b", "--at", "+1h", "--force").err())
                 .containsIgnoringWhitespaces("warning: on node-b, vip would lose");
         assertThat(cluster.state().policies().switchovers()).containsOnlyKeys(VIP);
+    }
+
+    @Test
+    void aDrainThatCutsOffClientsIsRefusedAndAStandbyWarns() {
+        restore("cross-region-tgw");
+        cutOffOtherRegions();
+
+        var drain = ark("node", "drain", "node-a", "--yes");
+
+        assertThat(drain.code()).isEqualTo(Exit.REFUSED.code());
+        assertThat(drain.err())
+                .containsIgnoringWhitespaces("would lose clients", "vpc-c c-az1", "ark node drain node-a --force");
+        assertThat(owner()).isEqualTo(FakeCluster.A);
+        assertThat(ark("node", "standby", "node-a", "--yes").err())
+                .containsIgnoringWhitespaces("warning: on node-b, vip would lose");
+        assertThat(owner()).isEqualTo(FakeCluster.B);
+    }
+
+    @Test
+    void aRemovalOrReplacementThatCutsOffClientsIsRefused() {
+        restore("cross-region-tgw");
+        cutOffOtherRegions();
+        cluster.state().nodes().keySet().forEach(node -> cluster.submit(new Command.ConfirmVoters(node, 1, 1)));
+
+        for (var ran : List.of(
+                ark("node", "remove", "node-a", "--yes", "--no-wait"),
+                ark("node", "replace", "node-a", "node-d", "10.0.0.4", "--no-wait"))) {
+            assertThat(ran.code()).as(ran.err()).isEqualTo(Exit.REFUSED.code());
+            assertThat(ran.err()).containsIgnoringWhitespaces("would lose clients", "ark node drain node-a --force");
+        }
+        assertThat(cluster.state().reconfiguration().nodes()).isNull();
     }
 
     @Test
@@ -145,7 +180,7 @@ class VipSwitchoverTest {
         restore("cross-region-tgw");
         cluster.topology = "{}";
 
-        var ran = ark("switchover", "vip", "--to", "node-b", "--yes", "--force");
+        var ran = ark("switchover", "vip", "--to", "node-b", "--yes");
 
         assertThat(ran.err()).containsIgnoringWhitespaces("it is unknown whether all clients of vip reach node-b");
         assertThat(owner()).isEqualTo(FakeCluster.B);

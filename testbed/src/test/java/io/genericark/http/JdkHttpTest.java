@@ -8,10 +8,13 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.genericark.testing.ZonalEndpoint;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -160,6 +163,75 @@ class JdkHttpTest {
             assertThatThrownBy(() -> put("https://other.invalid", AMPLE)).isInstanceOf(SSLHandshakeException.class);
         } finally {
             HttpsURLConnection.setDefaultSSLSocketFactory(usual);
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aProxyGetsItsPasswordUnaskedAndTheServerDoesNot(@TempDir Path directory) throws Exception {
+        var context = contextFor("dns:s3.invalid", directory.resolve("server.p12"));
+        var secure = HttpsServer.create(HERE, 0);
+        secure.setHttpsConfigurator(new HttpsConfigurator(context));
+        start(secure);
+        var passwords = new CopyOnWriteArrayList<Boolean>();
+        server.createContext("/tunnel", exchange -> {
+            passwords.add(exchange.getRequestHeaders().containsKey("Proxy-Authorization"));
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        var usual = SSLContext.getDefault();
+        SSLContext.setDefault(context);
+        try (var proxy = new ServerSocket(0, 5, HERE.getAddress())) {
+            var tunnels = new CopyOnWriteArrayList<List<String>>();
+            Thread.startVirtualThread(() -> tunnel(proxy, tunnels));
+            var client = new JdkHttp(Map.of("https_proxy", "user:pass@127.0.0.4:" + proxy.getLocalPort()));
+            var put = new Http.Request(
+                    "PUT", URI.create("https://s3.invalid/tunnel"), Map.of(), ByteBuffer.allocate(2), AMPLE);
+
+            client.send(put);
+            client.send(put);
+            client.renewConnections();
+            client.send(put);
+
+            assertThat(tunnels)
+                    .hasSize(2)
+                    .allSatisfy(head -> assertThat(head)
+                            .startsWith("CONNECT s3.invalid:443 HTTP/1.1")
+                            .containsOnlyOnce("Proxy-Authorization: Basic dXNlcjpwYXNz"));
+            assertThat(passwords).containsExactly(false, false, false);
+        } finally {
+            SSLContext.setDefault(usual);
+        }
+    }
+
+    /** A proxy that asks for no password, notes each request's head, and leads every tunnel to the server. */
+    private void tunnel(ServerSocket proxy, List<List<String>> heads) {
+        try {
+            while (true) {
+                var caller = proxy.accept();
+                var head = new StringBuilder();
+                while (head.indexOf("\r\n\r\n") < 0) {
+                    head.append((char) new DataInputStream(caller.getInputStream()).readUnsignedByte());
+                }
+                heads.add(head.toString().lines().toList());
+                caller.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(UTF_8));
+                var called = new Socket(
+                        server.getAddress().getAddress(), server.getAddress().getPort());
+                Thread.startVirtualThread(() -> pump(caller, called));
+                Thread.startVirtualThread(() -> pump(called, caller));
+            }
+        } catch (IOException closed) {
+            // the test has ended
+        }
+    }
+
+    private static void pump(Socket from, Socket to) {
+        try (from;
+                to) {
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException closed) {
+            // one of the two ends has gone
         }
     }
 

@@ -121,8 +121,8 @@ class AwsDoctorIT {
                         "ebs-volume DetachVolume (dry run)",
                         "elastic-ip AssociateAddress (dry run)",
                         "ec2-fencing StopInstances (dry run)",
-                        "private-ip AssignPrivateIpAddresses",
-                        "route53 ChangeResourceRecordSets",
+                        "private-ip AssignPrivateIpAddresses (dry run)",
+                        "route53 ChangeResourceRecordSets (dry run)",
                         "route53 ListResourceRecordSets",
                         "nlb-health DescribeTargetHealth",
                         "store GetObject");

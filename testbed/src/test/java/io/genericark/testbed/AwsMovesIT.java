@@ -44,6 +44,19 @@ class AwsMovesIT {
     }
 
     @Test
+    void aForcedDrainOverrulesADeniedTable() throws IOException {
+        try (var cluster = start()) {
+            cluster.aws().deny("ReplaceRoute", cluster.aws().vpc().tableOfClients());
+            var refused = cluster.ask(A, "ark node drain node-a --yes");
+            assertThat(refused.code()).as(refused.text()).isEqualTo(1);
+
+            var forced = cluster.ask(A, "ark node drain node-a --yes --force");
+
+            assertThat(forced.code()).as(forced.text()).isZero();
+        }
+    }
+
+    @Test
     void aNameWithAFixedAddressMovesWhileRoute53IsDown() throws IOException {
         try (var cluster = start()) {
             for (var line : List.of(

@@ -20,6 +20,7 @@ import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.rules.candidates.FailoverQuestions;
 import io.genericark.core.rules.candidates.Maintenance;
+import io.genericark.core.rules.candidates.Patience;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Hierarchies that are not in service as requested, and resources that are not healthy. */
@@ -96,13 +98,28 @@ public final class ServiceProblems {
                     Message.of(MessageId.SERVICE_BEING_RESTORED, name, placement.owner(), placement.cause()));
         }
         if (!placement.failedOn().isEmpty() && placement.phase() != Phase.OUT) {
-            found.add(Problem.warning(
-                    Kind.STATE,
-                    "failures " + name,
-                    name,
-                    Message.of(MessageId.NOT_RETRIED_UNTIL_CLEARED, name, reasons(placement)),
-                    Advice.of(Remedies.clear(name))));
+            failures(name, placement);
         }
+    }
+
+    /** Nodes that have only given way take turns without waiting for an operator. */
+    private void failures(Tag name, Placement placement) {
+        var lasting = Patience.withoutGivenWay(placement).failedOn();
+        var givenWay = new TreeMap<>(placement.failedOn());
+        givenWay.keySet().removeAll(lasting.keySet());
+        if (!lasting.isEmpty()) {
+            failure("failures " + name, name, Message.of(MessageId.NOT_RETRIED_UNTIL_CLEARED, name, reasons(lasting)));
+        }
+        if (!givenWay.isEmpty()) {
+            failure(
+                    "failures " + name + (lasting.isEmpty() ? "" : " given way"),
+                    name,
+                    Message.of(MessageId.RETRIED_IF_NO_OTHER, name, reasons(givenWay)));
+        }
+    }
+
+    private void failure(String key, Tag name, Message what) {
+        found.add(Problem.warning(Kind.STATE, key, name, what, Advice.of(Remedies.clear(name))));
     }
 
     private Problem outOfService(Hierarchy hierarchy, Placement placement) {
@@ -167,7 +184,7 @@ public final class ServiceProblems {
         var retry = view.millisToRetry(hierarchy);
         return Message.of(
                 "it failed on {}{}{}",
-                reasons(placement),
+                reasons(placement.failedOn()),
                 retry < 0 ? "" : Message.of("; next retry {}", DurationText.in(retry)),
                 onRequest.isEmpty() ? "" : Message.of("; it moves to {} only on request", onRequest.get()));
     }
@@ -184,8 +201,8 @@ public final class ServiceProblems {
                 .orElse(question);
     }
 
-    private static Message reasons(Placement placement) {
-        return placement.failedOn().entrySet().stream()
+    private static Message reasons(Map<NodeId, Message> failures) {
+        return failures.entrySet().stream()
                 .map(e -> Message.of("{} ({})", e.getKey(), e.getValue()))
                 .reduce((first, next) -> Message.of("{}, {}", first, next))
                 .orElse(Problem.NONE);

@@ -166,6 +166,9 @@ public enum Feature {
     /** Nodes report the {@link KitTraits} that their kits declare. */
     KIT_TRAITS(10),
 
+    /** When a drain is repeated by force, the targets that have refused it are asked again at once. */
+    FORCED_DRAIN_ASKS_AGAIN(10),
+
     /** Nodes report the type that a kit declares. */
     KIT_TYPES(10),
 

@@ -188,7 +188,8 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
         return examine(ctx, seen -> {
             Examination examination = new Examination(settings, seen);
             List<Finding> all = new ArrayList<>(examination.missingRoutes());
-            all.addAll(examination.findings(ctx.timeLeft(), trier(settings, CallBounds.of(ctx))));
+            all.addAll(examination.findings(
+                    ctx.timeLeft(), trier(settings, CallBounds.of(ctx)), ctx.isPreflightRequested()));
             if (settings.clients().equals(Clients.UNSPECIFIED)) {
                 return all;
             }
@@ -205,8 +206,8 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
     public List<Finding> deepPreflight(KitContext ctx) throws KitException {
         CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         return examineWithoutRemarks(ctx, seen -> {
-            List<Finding> all = new ArrayList<>(
-                    new Examination(settings, seen).findings(ctx.timeLeft(), trier(settings, CallBounds.of(ctx))));
+            List<Finding> all = new ArrayList<>(new Examination(settings, seen)
+                    .findings(ctx.timeLeft(), trier(settings, CallBounds.of(ctx)), false));
             Reconciliation<VipChange> plan = Decision.reconcile(settings, seen);
             if (seen.own().isPresent()) {
                 Topology walked = plan.service() == ServiceState.IN_SERVICE
@@ -227,7 +228,7 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
                 settings,
                 seen,
                 own(seen),
-                accessOfClients(ctx, settings, seen),
+                ctx.isMoveUrgent() || ctx.isMoveForced() ? AccessRules.NONE : accessOfClients(ctx, settings, seen),
                 Decision.reconcile(settings, seen),
                 ctx.move().map(Move::peer),
                 "ark vip plan " + ctx.tag() + " --to " + ctx.node());

@@ -44,7 +44,7 @@ record Examination(CrossRegionSettings wanted, Observation seen) {
     }
 
     /** All other findings; blocks for the dry runs, for this time at most. */
-    List<Preflight.Finding> findings(Duration timeLeft, Trier trier) throws KitException {
+    List<Preflight.Finding> findings(Duration timeLeft, Trier trier, boolean isRequested) throws KitException {
         if (seen.own().isEmpty()) {
             return List.of();
         }
@@ -59,7 +59,8 @@ record Examination(CrossRegionSettings wanted, Observation seen) {
                 writes.chosen().stream()
                         .map(write -> attempt(write, own, trier))
                         .toList()));
-        if (writes.omitted() > 0) {
+        // A node repeats a preflight that leaves something unknown every few minutes, and this would never pass.
+        if (isRequested && writes.omitted() > 0) {
             all.add(new Preflight.Finding(
                     Severity.UNKNOWN,
                     writes.omitted() + " more writes",

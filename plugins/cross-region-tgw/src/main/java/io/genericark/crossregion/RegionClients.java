@@ -60,23 +60,29 @@ record RegionClients(
     public Optional<Loss> lossWithout(Set<String> denied) throws KitException {
         requireOwnersRegion();
         Map<String, String> blocked = blocked(denied);
-        List<VipChange> made = plan.changes().stream()
-                .filter(it -> !blocked.containsKey(it.step().target()))
-                .toList();
+        List<VipChange> made = made(blocked);
         List<PacketPath> lost = new ArrayList<>();
         for (CidrBlock vip : wanted.vips()) {
             lost.addAll(lost(vip, made));
         }
-        if (!lost.isEmpty()) {
-            return Optional.of(loss(lost, blocked));
-        }
-        boolean starts = plan.service() == ServiceState.IN_SERVICE
+        return lost.isEmpty() ? Optional.empty() : Optional.of(loss(lost, blocked));
+    }
+
+    @Override
+    public boolean startsWithout(Set<String> denied) {
+        List<VipChange> made = made(blocked(denied));
+        return plan.service() == ServiceState.IN_SERVICE
                 || (made.containsAll(plan.changes().stream()
                                 .filter(VipChange.SourceDestCheckOff.class::isInstance)
                                 .toList())
                         && (plan.changes().stream().noneMatch(this::leadsHere)
                                 || made.stream().anyMatch(this::leadsHere)));
-        return starts ? Optional.empty() : Optional.of(new Loss(List.of(), denied, ""));
+    }
+
+    private List<VipChange> made(Map<String, String> blocked) {
+        return plan.changes().stream()
+                .filter(it -> !blocked.containsKey(it.step().target()))
+                .toList();
     }
 
     /** The tables next to the owner keep leading to it if this node may not read them. */
@@ -120,10 +126,14 @@ record RegionClients(
         if (after.isGood()) {
             return List.of();
         }
-        // Repairs make the changes that a silent place holds up, so only what the denials add is lost for good.
-        List<PacketPath> failing = isPartlySilent() ? worseThanPlanned(after) : after.failures();
         Set<Source> served = served(vip);
-        return failing.stream().filter(path -> served.contains(path.source())).toList();
+        if (!isPartlySilent()) {
+            return after.losing(served);
+        }
+        // Repairs make the changes that a silent place holds up, so only what the denials add is lost for good.
+        return worseThanPlanned(after).stream()
+                .filter(path -> served.contains(path.source()))
+                .toList();
     }
 
     /** The paths that the whole plan would not break. One that would arrive, and stays with the silent place instead, is lost too. */

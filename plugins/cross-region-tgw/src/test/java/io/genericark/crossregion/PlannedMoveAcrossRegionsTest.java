@@ -87,6 +87,30 @@ final class PlannedMoveAcrossRegionsTest extends KitOnSampleNet {
                 .noneMatch(call -> call.parameters().containsValue(net.b.eni()));
     }
 
+    @Test
+    void aForcedDrainMayCutOffClients() throws KitException {
+        net.b.gateway().endPeering(net.peering("bc"));
+        assertThat(refusal(net.b)).hasMessageContaining("would cut off");
+
+        Run run = on(net.b);
+        run.kit()
+                .prepareMove(run.ctx()
+                        .moving(new MovePreparation.Move(MovePreparation.Side.TARGET, "node-a"))
+                        .forced());
+    }
+
+    @Test
+    void onlyARequestedPreflightMentionsTheWritesThatItLeavesOut() throws KitException {
+        for (int i = 0; i < 26; i++) {
+            table(net.b, true);
+        }
+        Run run = on(net.b);
+
+        assertThat(run.kit().preflight(run.ctx())).noneMatch(it -> it.severity() == Preflight.Severity.UNKNOWN);
+        assertThat(run.kit().preflight(run.ctx().requested()))
+                .anyMatch(it -> it.what().endsWith("more writes"));
+    }
+
     static LongStream seeds() {
         return LongStream.range(0, Long.getLong("ark.denialSeeds", 20));
     }

@@ -52,25 +52,30 @@ record RouteClients(
 
     @Override
     public Optional<Loss> lossWithout(Set<String> denied) {
-        Set<String> check =
-                targets(plan.changes().stream().filter(it -> !isRoute(it)).toList(), denied);
-        if (!check.isEmpty()) {
-            return Optional.of(new Loss(List.of(), check, ""));
+        if (!deniedCheck(denied).isEmpty()) {
+            return Optional.of(new Loss(List.of(), deniedCheck(denied), ""));
         }
         List<Path> paths = paths();
         List<Path> lost = paths.stream()
                 .filter(path -> !path.follows(denied) && leadsToOwner(path, paths, denied) && hasClients(path.table()))
                 .toList();
-        if (!lost.isEmpty()) {
-            return Optional.of(loss(lost, denied));
-        }
+        return lost.isEmpty() ? Optional.empty() : Optional.of(loss(lost, denied));
+    }
+
+    @Override
+    public boolean startsWithout(Set<String> denied) {
         List<RouteChange> routes =
                 plan.changes().stream().filter(RouteClients::isRoute).toList();
-        boolean arrives = plan.service() == ServiceState.IN_SERVICE
-                || routes.isEmpty()
-                || targets(routes, denied).size() < routes.size()
-                || observed.tables().stream().anyMatch(this::leadsHere);
-        return arrives ? Optional.empty() : Optional.of(new Loss(List.of(), denied, ""));
+        return deniedCheck(denied).isEmpty()
+                && (plan.service() == ServiceState.IN_SERVICE
+                        || routes.isEmpty()
+                        || targets(routes, denied).size() < routes.size()
+                        || observed.tables().stream().anyMatch(this::leadsHere));
+    }
+
+    /** The write that switches the source/dest check off, if it is needed and denied. */
+    private Set<String> deniedCheck(Set<String> denied) {
+        return targets(plan.changes().stream().filter(it -> !isRoute(it)).toList(), denied);
     }
 
     private Loss loss(List<Path> lost, Set<String> denied) {

@@ -1,6 +1,7 @@
 package io.genericark.routetable;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.genericark.api.ContractContext;
@@ -118,6 +119,58 @@ final class PlannedMoveTest {
         assertThat(ctx.passed()).containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofMillis(9800));
     }
 
+    @Test
+    void anUrgentMoveWaitsForNoQuotaAndLeavesItToTheRestore() throws KitException {
+        for (int i = 1; i < 100; i++) {
+            used(a);
+        }
+        ContractContext ctx = target().urgent();
+
+        kit(ctx).prepareMove(ctx);
+
+        assertThat(aws.sim().log().calls(WRITE)).hasSize(1);
+        assertThat(ctx.passed()).isEmpty();
+    }
+
+    @Test
+    void anUrgentMoveStillFindsADeniedTableAmongFew() throws KitException {
+        String denied = deny(used(a));
+
+        assertThat(refusal(target().urgent())).hasMessageContaining(denied);
+    }
+
+    @Test
+    void dryRunsThatUseUpTheQuotaAndTheTimeRefuseNothing() throws KitException {
+        for (int i = 1; i < 36; i++) {
+            used(a);
+        }
+        ContractContext first = target();
+        kit(first).prepareMove(first);
+        var tried = aws.sim().log().calls(WRITE);
+        tried.subList(16, tried.size())
+                .forEach(call -> aws.sim()
+                        .faults()
+                        .add(Fault.on(REGION, WRITE)
+                                .throttle()
+                                .about(String.valueOf(call.parameters().get("RouteTableId")))));
+        ContractContext ctx = target();
+        var kit = new RouteTableKit(
+                new AwsNode(clients, Map.of("AWS_EC2_METADATA_DISABLED", "true")), _ -> ctx.within(Duration.ZERO));
+
+        assertThatCode(() -> kit.prepareMove(ctx)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aForcedDrainMayLoseClientsButNotAllOfThem() throws KitException {
+        deny(used(a));
+        assertThat(refusal(target().forced())).isNull();
+
+        deny(home);
+        deny(vpc.mainRouteTable());
+        aws.sim().faults().add(Fault.on(REGION, "CreateRoute").denied());
+        assertThat(refusal(target().forced())).hasMessageContaining("cannot write to " + REGION);
+    }
+
     static LongStream seeds() {
         return LongStream.range(0, Long.getLong("ark.denialSeeds", 20));
     }
@@ -201,7 +254,10 @@ final class PlannedMoveTest {
     }
 
     private @Nullable KitException refusal() throws KitException {
-        ContractContext ctx = target();
+        return refusal(target());
+    }
+
+    private @Nullable KitException refusal(ContractContext ctx) {
         return catchThrowableOfType(KitException.class, () -> kit(ctx).prepareMove(ctx));
     }
 

@@ -89,7 +89,8 @@ public final class ElasticIpKit extends Ec2Kit<ObservedAddresses, EipChange> imp
         EipPlan.requireAddress(settings, observed);
         Optional<EipChange.Associate> association = EipPlan.association(settings, observed);
         Optional<Finding> unanswered = association
-                .filter(it -> !ctx.isNamedByService(it.privateIp().toString()))
+                .filter(it -> !ctx.isMoveForced()
+                        && !ctx.mayBeAddedByService(it.privateIp().toString()))
                 .flatMap(it -> EipExamination.unconfigured(it.privateIp(), observed.own()));
         if (unanswered.isPresent()) {
             Finding it = unanswered.get();

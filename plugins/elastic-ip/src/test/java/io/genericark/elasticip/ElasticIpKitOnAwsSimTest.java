@@ -160,5 +160,6 @@ final class ElasticIpKitOnAwsSimTest extends ElasticIpKitContract {
                 .hasMessageContainingAll("10.0.1.77", "no client is answered", "ip address add");
 
         run.kit().prepareMove(run.ctx().nextTo("10.0.1.77"));
+        run.kit().prepareMove(run.ctx().nextTo().forced());
     }
 }

@@ -24,6 +24,8 @@ record InterfaceApi(Ec2Calls ec2) {
 
     private static final String TEST_NET_2 = "198.51.100.1";
 
+    private static final String REJECTED = "InvalidParameterValue";
+
     /** The largest subnet that could contain the first one. */
     private static final CidrBlock AROUND_TEST_NET_1 = CidrBlock.parse("192.0.0.0/16");
 
@@ -92,13 +94,13 @@ record InterfaceApi(Ec2Calls ec2) {
                 AROUND_TEST_NET_1.contains(CidrBlock.parse(own.primary().toString())) ? TEST_NET_2 : TEST_NET_1;
         return DryRuns.Attempt.invalid(
                 ASSIGN + " on " + to,
-                "InvalidParameterValue",
+                REJECTED,
                 () -> ec2.write(
                         ASSIGN,
                         to + " was not tried",
                         client -> client.assignPrivateIpAddresses(request -> request.networkInterfaceId(to.value())
                                 .privateIpAddresses(outside)
-                                .overrideConfiguration(ec2.bounds().forDryRuns().write()))));
+                                .overrideConfiguration(DryRuns.rejectedWith(REJECTED, ec2.bounds())))));
     }
 
     private static Interface seen(NetworkInterface it) {

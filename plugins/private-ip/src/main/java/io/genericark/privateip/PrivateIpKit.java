@@ -60,7 +60,20 @@ public final class PrivateIpKit extends Ec2Kit<ObservedInterface, AddressChange>
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, observed -> DryRuns.of(ctx.timeLeft(), List.of(trial(ctx, observed))));
+        return examine(
+                ctx,
+                observed -> List.of(DryRuns.withoutDryRun(
+                        ctx, InterfaceApi.ASSIGN, trial(ctx, observed), () -> simulated(ctx, observed))));
+    }
+
+    private Finding simulated(KitContext ctx, ObservedInterface observed) throws KitException {
+        String eni = "ec2:%s:%s:network-interface/%s"
+                .formatted(
+                        observed.region(),
+                        observed.own().account(),
+                        observed.own().id());
+        return node.simulation(PrivateIpSettings.of(ctx.parameters()).node(), observed.region(), CallBounds.of(ctx))
+                .of(InterfaceApi.ASSIGN, eni);
     }
 
     @Override

@@ -38,4 +38,9 @@ final class PrivateIpFaultsTest extends FaultsContract {
     protected String write() {
         return "AssignPrivateIpAddresses";
     }
+
+    @Override
+    protected String trial() {
+        return "SimulatePrincipalPolicy";
+    }
 }

@@ -19,6 +19,7 @@ import io.genericark.aws.standin.SimUnderTest;
 import io.genericark.awssim.faults.Fault;
 import io.genericark.awssim.world.SimInstance;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,8 +134,36 @@ final class PrivateIpKitTest {
         assertThat(kit.preflight(on(a)))
                 .filteredOn(finding -> finding.severity() == Severity.ERROR)
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.what() + finding.why())
-                        .contains("lacks ec2:" + ASSIGN, a.eniId().value()));
+                .satisfies(finding -> assertThat(finding.why()).contains(ASSIGN, "network-interface/" + a.eniId()));
+        assertThat(aws.calls()).doesNotContain(ASSIGN);
+    }
+
+    @Test
+    void anOrganizationsDenialIsToldFromAMissingPermission() throws KitException {
+        aws.sim().world().accounts().restrictRegions(Set.of(REGION));
+        assertThat(kit.preflight(on(a))).extracting(Finding::severity).containsOnly(Severity.OK);
+
+        aws.sim().world().accounts().restrictRegions(Set.of());
+        assertThat(kit.preflight(on(a)))
+                .filteredOn(finding -> finding.severity() != Severity.OK)
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.severity()).isEqualTo(Severity.UNKNOWN))
+                .satisfies(finding ->
+                        assertThat(finding.why()).contains("organization").doesNotContain("lacks"));
+    }
+
+    @Test
+    void aRequestedPreflightSendsTheInvalidRequestOfAMove() throws KitException {
+        nodes.assignTo(b);
+        assertThat(kit.preflight(on(a).requested()))
+                .extracting(Finding::severity)
+                .containsOnly(Severity.OK);
+
+        aws.sim().faults().add(Fault.on(Fault.ANY, ASSIGN).denied());
+        assertThat(kit.preflight(on(a).requested()))
+                .filteredOn(finding -> finding.severity() == Severity.ERROR)
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.why()).contains("lacks ec2:" + ASSIGN));
         assertThat(aws.sim().log().calls(ASSIGN))
                 .hasSize(2)
                 .allSatisfy(call ->

@@ -39,6 +39,8 @@ record DnsApi(String region, Route53Client client, CallBounds bounds, Turn turn)
     /** Explains the rejected call to whoever finds it in CloudTrail. */
     private static final String TRIAL = "ark tests whether it can write; this batch must be rejected";
 
+    private static final String REJECTED = "InvalidChangeBatch";
+
     /** A change that Route 53 has accepted. */
     record Accepted(String changeId, State state) {}
 
@@ -151,12 +153,12 @@ record DnsApi(String region, Route53Client client, CallBounds bounds, Turn turn)
         String what = "zone " + zone + " was not tried";
         IpAddress unused = IpAddress.parse(type == RecordType.A ? "192.0.2.0" : "2001:db8::");
         Change deletion = change(ChangeAction.DELETE, RecordSet.of(name, unused, 1));
-        return DryRuns.Attempt.invalid(action + " in zone " + zone, "InvalidChangeBatch", () -> {
+        return DryRuns.Attempt.invalid(action + " in zone " + zone, REJECTED, () -> {
             turn.await(what);
             var _ = AwsCall.write(action, region, what)
                     .run(() -> client.changeResourceRecordSets(request -> request.hostedZoneId(zone)
                             .changeBatch(batch -> batch.comment(TRIAL).changes(deletion, deletion))
-                            .overrideConfiguration(bounds.forDryRuns().write())));
+                            .overrideConfiguration(DryRuns.rejectedWith(REJECTED, bounds))));
         });
     }
 

@@ -18,6 +18,7 @@ import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
+import io.genericark.aws.calls.PolicySimulation;
 import io.genericark.aws.calls.RequestBudget;
 import io.genericark.aws.calls.WarmUpClients;
 import io.genericark.aws.identity.InstanceMetadata;
@@ -42,6 +43,8 @@ import software.amazon.awssdk.services.route53.Route53Client;
  */
 @Extension
 public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrite> implements Preflight {
+
+    private static final String WRITE = "route53:ChangeResourceRecordSets";
 
     /** Route 53 allows 5 requests per second and account. The burst is one lower, because requests may arrive closer together. */
     private static final RequestBudget ACCOUNT = new RequestBudget(4, 5);
@@ -105,7 +108,23 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, observed -> DryRuns.of(ctx.timeLeft(), List.of(trial(ctx, observed))));
+        return examine(
+                ctx,
+                observed -> List.of(
+                        DryRuns.withoutDryRun(ctx, WRITE, trial(ctx, observed), () -> simulated(ctx, observed))));
+    }
+
+    /** An endpoint of Route 53 does not serve IAM and STS; one that serves all of AWS, such as a simulator, does. */
+    private Finding simulated(KitContext ctx, ObservedRecords observed) throws KitException {
+        Route53Settings settings = Route53Settings.of(ctx.parameters());
+        var iam = new AwsClients.Place(
+                region.of(settings), settings.endpoint().filter(Route53Kit::servesAll), settings.role());
+        return new PolicySimulation(clients, iam, CallBounds.of(ctx))
+                .of(WRITE, "route53:::hostedzone/" + observed.zone());
+    }
+
+    static boolean servesAll(URI endpoint) {
+        return !String.valueOf(endpoint.getHost()).contains("route53");
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.genericark.api.KitException;
 import io.genericark.api.Parameters;
 import io.genericark.aws.identity.InstanceMetadata;
+import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -40,6 +41,14 @@ class ControlRegionTest {
         ControlRegion region = region(Map.of());
         assertThat(region.of(settings("address", "10.0.0.1"))).isEqualTo("us-east-1");
         assertThatThrownBy(() -> region(Map.of()).of(settings())).isInstanceOf(KitException.class);
+    }
+
+    @Test
+    @DisplayName("IAM and STS are not asked at an endpoint of Route 53")
+    void endpoints() {
+        assertThat(Route53Kit.servesAll(URI.create("https://route53-fips.amazonaws.com")))
+                .isFalse();
+        assertThat(Route53Kit.servesAll(URI.create("http://127.0.0.1:4566"))).isTrue();
     }
 
     private static ControlRegion region(Map<String, String> environment) {

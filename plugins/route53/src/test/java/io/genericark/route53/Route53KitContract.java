@@ -42,7 +42,8 @@ abstract class Route53KitContract {
     private static final String WRITE = "ChangeResourceRecordSets";
     private static final String PERMISSION = "route53:ChangeResourceRecordSets";
     private static final String LOOK = "ListResourceRecordSets";
-    private static final Set<String> READS = Set.of(LOOK, "ListHostedZonesByName", "GetChange");
+    private static final Set<String> READS =
+            Set.of(LOOK, "ListHostedZonesByName", "GetChange", "GetCallerIdentity", "SimulatePrincipalPolicy");
     private static final int NO_LIMIT = 1_000_000;
 
     /** Signs what the kit calls; what builds the scene is signed by another. */
@@ -380,7 +381,7 @@ abstract class Route53KitContract {
     void preflight() throws KitException {
         Run run = on(nodes.a());
         assertThat(run.kit.preflight(run.ctx))
-                .filteredOn(finding -> !finding.what().startsWith(PERMISSION))
+                .filteredOn(finding -> !finding.what().equals(PERMISSION))
                 .extracting(finding -> finding.severity() + " " + finding.what())
                 .containsExactly("OK AWS state", "OK clock against 127.0.0.1");
         aws.disturb(LOOK, Trouble.DENIED, 1);
@@ -392,10 +393,10 @@ abstract class Route53KitContract {
                         target.hostedZoneId(zone.id()).dnsName("lb.example.com").evaluateTargetHealth(false)));
         assertThat(on(nodes.a()).kit.preflight(run.ctx))
                 .filteredOn(finding ->
-                        finding.severity() == Severity.ERROR && !finding.what().startsWith(PERMISSION))
+                        finding.severity() == Severity.ERROR && !finding.what().equals(PERMISSION))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.why()).contains("alias of lb.example.com"));
-        assertWrites(WRITE); // the invalid one
+        assertWrites();
     }
 
     @Test

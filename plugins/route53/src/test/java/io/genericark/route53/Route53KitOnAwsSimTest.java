@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.Health;
+import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.Ownership;
 import io.genericark.api.Preflight.Finding;
@@ -18,6 +19,7 @@ import io.genericark.awssim.faults.Fault;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -61,7 +63,7 @@ final class Route53KitOnAwsSimTest extends Route53KitContract {
     }
 
     @Test
-    void aPreflightSendsTheInvalidRequestOfAMoveAndChangesNothing() throws KitException {
+    void aRequestedPreflightSendsTheInvalidRequestOfAMoveAndChangesNothing() throws KitException {
         zone().with(RRType.A, 10, nodes().b().privateIp());
         Run run = on(nodes().a());
         assertThat(write(run).severity()).isEqualTo(Severity.OK);
@@ -91,9 +93,35 @@ final class Route53KitOnAwsSimTest extends Route53KitContract {
         assertThat(write(run).why()).contains("InvalidInput");
     }
 
+    @Test
+    void aPeriodicPreflightAsksIamAndSendsNoWrite() throws KitException {
+        Run run = on(nodes().a());
+        assertThat(write(run, run.ctx()).severity()).isEqualTo(Severity.OK);
+        aws.disturb(WRITE, AwsUnderTest.Trouble.DENIED, 1);
+        assertThat(write(run, run.ctx()).why())
+                .contains("lacks route53:ChangeResourceRecordSets on arn:aws:route53:::hostedzone/" + zone().id());
+        aws.disturb("SimulatePrincipalPolicy", AwsUnderTest.Trouble.DENIED, 1);
+        assertThat(write(run, run.ctx()).next()).contains("allow iam:SimulatePrincipalPolicy");
+        assertThat(aws.calls()).doesNotContain(WRITE);
+    }
+
+    @Test
+    void anOrganizationSeesTheWriteInTheRegionOfRoute53() throws KitException {
+        Run run = on(nodes().a());
+        aws.sim().world().accounts().restrictRegions(Set.of("us-east-1"));
+        assertThat(write(run, run.ctx()).severity()).isEqualTo(Severity.OK);
+
+        aws.sim().world().accounts().restrictRegions(Set.of("ap-northeast-1"));
+        assertThat(write(run, run.ctx()).severity()).isEqualTo(Severity.UNKNOWN);
+    }
+
     private static Finding write(Run run) throws KitException {
-        return run.kit().preflight(run.ctx()).stream()
-                .filter(finding -> finding.what().startsWith("route53:ChangeResourceRecordSets"))
+        return write(run, run.ctx().requested());
+    }
+
+    private static Finding write(Run run, KitContext ctx) throws KitException {
+        return run.kit().preflight(ctx).stream()
+                .filter(finding -> finding.what().equals("route53:ChangeResourceRecordSets"))
                 .findFirst()
                 .orElseThrow();
     }

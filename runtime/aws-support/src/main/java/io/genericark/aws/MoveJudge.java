@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 
 /**
  * Decides for every AWS kit whether a planned move may go on: not if it would lose a client that is served now. A denied write counts only
- * if clients depend on it. A write that got no verdict counts as allowed, because repairs retry it.
+ * if clients depend on it. A write that got no verdict counts as allowed, because repairs retry it. A forced move may lose clients, and is
+ * refused only if the resource would not start.
  */
 final class MoveJudge {
 
@@ -26,12 +27,13 @@ final class MoveJudge {
      * @param region this node's own
      * @param denials AWS's answers to the writes that it would refuse, by target
      */
-    static void judge(MoveTrial trial, String region, Map<String, KitException> denials) throws KitException {
-        Optional<Loss> found = trial.clients().lossWithout(denials.keySet());
-        if (found.isEmpty()) {
+    static void judge(MoveTrial trial, String region, Map<String, KitException> denials, boolean isForced)
+            throws KitException {
+        Optional<Loss> found = isForced ? Optional.empty() : trial.clients().lossWithout(denials.keySet());
+        if (found.isEmpty() && trial.clients().startsWithout(denials.keySet())) {
             return;
         }
-        Loss loss = found.get();
+        Loss loss = found.orElse(new Loss(List.of(), denials.keySet(), ""));
         List<Denial> causes = trial.writes().stream()
                 .filter(write -> loss.denied().contains(write.target()))
                 .flatMap(write -> Optional.ofNullable(denials.get(write.target())).stream()

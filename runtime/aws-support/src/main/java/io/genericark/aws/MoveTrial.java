@@ -23,7 +23,7 @@ public record MoveTrial(List<Write> writes, Clients clients) {
                 attempts.stream()
                         .map(attempt -> new Write(attempt.what(), Optional.empty(), attempt))
                         .toList(),
-                denied -> denied.isEmpty() ? Optional.empty() : Optional.of(new Loss(List.of(), denied, "")));
+                new NeedsAll());
     }
 
     /**
@@ -52,10 +52,25 @@ public record MoveTrial(List<Write> writes, Clients clients) {
     }
 
     /** Knows how clients reach the owner now. */
-    @FunctionalInterface
     public interface Clients {
+        /** Whether a restore would put the resource in service if AWS refused the writes of these targets. */
+        boolean startsWithout(Set<String> denied);
+
         /** What a restore would lose if AWS refused the writes of these targets, and made all others. May read from AWS. */
         Optional<Loss> lossWithout(Set<String> denied) throws KitException;
+    }
+
+    /** A resource that serves all of its clients if it starts at all. */
+    private record NeedsAll() implements Clients {
+        @Override
+        public boolean startsWithout(Set<String> denied) {
+            return denied.isEmpty();
+        }
+
+        @Override
+        public Optional<Loss> lossWithout(Set<String> denied) {
+            return Optional.empty();
+        }
     }
 
     /**

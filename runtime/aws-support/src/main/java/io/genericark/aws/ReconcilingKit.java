@@ -212,7 +212,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         S seen = check.read(region, () -> observeForMove(ctx));
         MoveTrial trial = trialOfMove(ctx, seen);
         WriteTrials writes = new WriteTrials(check, region, trial.writes());
-        MoveJudge.judge(trial, region, writes.denials());
+        MoveJudge.judge(trial, region, writes.denials(), ctx.isMoveForced());
         writes.awaitQuota();
     }
 

@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 
 /**
  * Tries the writes of a planned move. Dry runs use up the quota that the restore needs next, so they keep to its pace, and the move waits
- * until it has been refilled. The service runs meanwhile. Blocks. Used once.
+ * until it has been refilled. The service runs meanwhile. An urgent move waits for none of that: it makes one round of dry runs in this
+ * node's own region, as many as the quota can spare. Blocks. Used once.
  */
 final class WriteTrials {
 
@@ -35,6 +36,7 @@ final class WriteTrials {
     private final TargetCheck check;
     private final Scheduler scheduler;
     private final String region;
+    private final boolean isUrgent;
     private final List<Series> series;
     private final Map<String, KitException> denials = new ConcurrentHashMap<>();
 
@@ -54,7 +56,9 @@ final class WriteTrials {
                                 .orElse(new Quota(region, "", "")),
                         LinkedHashMap::new,
                         Collectors.toList()));
+        isUrgent = check.ctx().isMoveUrgent();
         series = byQuota.entrySet().stream()
+                .filter(it -> !isUrgent || it.getKey().region().equals(region))
                 .map(it -> new Series(it.getKey(), it.getValue()))
                 .toList();
     }
@@ -84,7 +88,7 @@ final class WriteTrials {
     /** Waits until the restore can make its writes as quickly as if none had been tried. */
     void awaitQuota() throws KitException {
         long missing = series.stream().mapToLong(Series::missingTokens).max().orElse(0);
-        if (missing > 0) {
+        if (missing > 0 && !isUrgent) {
             long millis =
                     Math.min(missing * 1000 / PER_SECOND, check.timeAllowed().toMillis());
             check.sleep(Duration.ofMillis(millis));
@@ -120,6 +124,9 @@ final class WriteTrials {
 
         @Override
         public Boolean call() throws KitException {
+            if (isUrgent) {
+                return tryNext(Math.clamp(BURST - writes, 1, Parallel.WIDTH));
+            }
             boolean isAnswering = true;
             while (isAnswering && !open.isEmpty()) {
                 boolean isPaced = sent >= BURST || open.getFirst().number() > 1;
@@ -155,7 +162,10 @@ final class WriteTrials {
                 isSilent |= !AwsErrors.isThrottled(failure);
                 failed.add(it);
             }
-            if (isAtHome() && !isProven && !failed.isEmpty()) {
+            // Once the region has answered, later failures may come from the quota or the time that these dry runs use
+            // up.
+            isProven |= failed.isEmpty() || (isUrgent && hasAnswer);
+            if (isAtHome() && !isProven) {
                 Write write = failed.removeFirst().write();
                 record(write, check.again(cannotWrite(), dryRun(write)));
                 isProven = true;

@@ -3,6 +3,7 @@ package io.genericark.http;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -20,6 +21,7 @@ public final class JdkHttp implements Http {
 
     private final Proxies proxies;
     private final Connections connections;
+    private final LoginTunnels tunnels;
 
     /** A client for a process with these environment variables. */
     public JdkHttp(Map<String, String> variables) {
@@ -29,6 +31,7 @@ public final class JdkHttp implements Http {
     JdkHttp(Map<String, String> variables, Addresses addresses) {
         proxies = Proxies.of(variables);
         connections = new Connections(addresses, CONNECTED_WITHIN);
+        tunnels = new LoginTunnels(addresses, CONNECTED_WITHIN);
     }
 
     /** The request gets a virtual thread, because only there does an interrupt end a blocked read. */
@@ -48,6 +51,12 @@ public final class JdkHttp implements Http {
     }
 
     private Answer exchange(Request request) throws IOException, InterruptedException {
+        var login = proxies.authorization(request.url());
+        if (login.isPresent() && "https".equalsIgnoreCase(request.url().getScheme())) {
+            var proxy =
+                    (InetSocketAddress) proxies.select(request.url()).getFirst().address();
+            return tunnels.send(request, proxy, login.get());
+        }
         var opened = connections.open(request.url(), proxies);
         try {
             write(request, opened.connection());
@@ -108,9 +117,12 @@ public final class JdkHttp implements Http {
     @Override
     public void renewConnections() {
         connections.renew();
+        tunnels.close();
     }
 
-    /** The JDK closes idle connections by itself after some seconds. */
+    /** The JDK closes the other idle connections by itself after some seconds. */
     @Override
-    public void close() {}
+    public void close() {
+        tunnels.close();
+    }
 }

@@ -13,6 +13,7 @@ import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.MoveFacts;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Observation.Detail;
 import io.genericark.kitclient.protocol.Outcome;
@@ -71,7 +72,7 @@ class DeclaredKitsTest {
                 Map.of(),
                 Optional.of(new ActionTimeouts(MINUTE, Duration.ofSeconds(4), MINUTE, MINUTE)),
                 Optional.empty(),
-                false,
+                MoveFacts.NONE,
                 Optional.empty(),
                 false,
                 ServiceFacts.NONE);

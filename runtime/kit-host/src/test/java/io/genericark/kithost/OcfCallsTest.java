@@ -8,6 +8,7 @@ import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.MoveFacts;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.ServiceFacts;
 import java.io.IOException;
@@ -259,7 +260,7 @@ class OcfCallsTest {
                 Map.of(),
                 Optional.of(policy),
                 Optional.empty(),
-                false,
+                MoveFacts.NONE,
                 Optional.empty(),
                 false,
                 ServiceFacts.NONE);

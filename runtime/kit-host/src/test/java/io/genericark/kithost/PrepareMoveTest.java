@@ -7,6 +7,7 @@ import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.MoveFacts;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.ServiceFacts;
@@ -115,7 +116,7 @@ class PrepareMoveTest {
                 Map.of(),
                 Optional.empty(),
                 Optional.empty(),
-                id.equals("restart"),
+                new MoveFacts(id.equals("restart"), false, false),
                 Optional.empty(),
                 false,
                 ServiceFacts.NONE);

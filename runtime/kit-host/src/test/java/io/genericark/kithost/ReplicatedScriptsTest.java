@@ -10,6 +10,7 @@ import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.MoveFacts;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.ServiceFacts;
@@ -199,7 +200,7 @@ class ReplicatedScriptsTest {
                 Map.of(),
                 Optional.empty(),
                 Optional.of(Instant.ofEpochMilli(1_798_000_000_456L)),
-                false,
+                MoveFacts.NONE,
                 Optional.empty(),
                 false,
                 ServiceFacts.NONE);

@@ -14,6 +14,7 @@ import io.genericark.core.rules.Preconditions;
 import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.rules.scheduler.BlockedReleases;
+import io.genericark.core.rules.scheduler.PlannedMoves;
 import io.genericark.core.rules.services.UnprotectedServices;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.Drain;
@@ -39,6 +40,9 @@ public final class NodeModes {
         if (isDrained && c.mode() == NodeMode.STANDBY && c.drain() == Drain.FORCED && node.drain() == Drain.SAFE) {
             tx.node(node.withDrain(Drain.FORCED));
             tx.info(c.node(), MessageId.DRAIN_FORCED, c.node());
+            if (tx.has(Feature.FORCED_DRAIN_ASKS_AGAIN)) {
+                PlannedMoves.askAgain(tx, c.node());
+            }
         } else if (node.mode() == c.mode()) {
             throw RejectedException.stale("{} is {} already", c.node(), words(tx, c.node(), c.mode()));
         } else if (isDrained && c.mode() == NodeMode.MAINTENANCE) {

@@ -9,6 +9,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.placement.PlannedMove.Kind;
 import io.genericark.core.resource.Hierarchy;
@@ -352,14 +353,35 @@ public final class PlannedMoves {
 
     /** The node for which the resource is being prepared: by the move of its own hierarchy, or by that of a neighbour. */
     public static Optional<NodeId> target(ClusterState state, Tag tag) {
-        var own = state.placementOf(tag).preparing().map(PlannedMove::to);
+        return moving(state, tag)
+                .flatMap(Placement::preparing)
+                .map(move -> move.neighbours().isEmpty()
+                        ? move.to()
+                        : move.neighbours()
+                                .getOrDefault(Hierarchies.of(state, tag).key(), move.to()));
+    }
+
+    /** The placement for whose move the resource is being prepared: that of its own hierarchy, or that of a neighbour. */
+    public static Optional<Placement> moving(ClusterState state, Tag tag) {
+        var own =
+                Optional.of(state.placementOf(tag)).filter(it -> it.preparing().isPresent());
         if (own.isPresent() || state.policies().rules().colocations().isEmpty()) {
             return own;
         }
         var key = Hierarchies.of(state, tag).key();
         return state.placements().values().stream()
-                .flatMap(placement -> placement.preparing().stream())
-                .flatMap(move -> Stream.ofNullable(move.neighbours().get(key)))
+                .filter(placement -> placement
+                        .preparing()
+                        .filter(move -> move.neighbours().containsKey(key))
+                        .isPresent())
                 .findFirst();
+    }
+
+    /** Begins the moves of this node's drain anew, because a target may accept a forced drain that it has refused before. */
+    public static void askAgain(ClusterTransaction tx, NodeId drained) {
+        tx.placements = tx.placements.mapped(p -> {
+            var move = p.move();
+            return move != null && move.kind() == Kind.STANDBY && drained.equals(p.owner()) ? p.withMove(null) : p;
+        });
     }
 }

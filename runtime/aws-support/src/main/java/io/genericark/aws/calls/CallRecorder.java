@@ -131,7 +131,7 @@ final class CallRecorder implements ExecutionInterceptor {
                         attributes,
                         call,
                         code,
-                        error.equals(DryRuns.WOULD_SUCCEED) ? List.of() : List.of(code));
+                        DryRuns.expectedAnswer(request).equals(Optional.of(error)) ? List.of() : List.of(code));
                 return;
             }
             // A move cancels the checks that it finds running, which says nothing about AWS.
@@ -215,7 +215,7 @@ final class CallRecorder implements ExecutionInterceptor {
     }
 
     private static boolean isDryRun(SdkRequest request) {
-        return request.getValueForField("DryRun", Boolean.class).orElse(false);
+        return DryRuns.expectedAnswer(request).isPresent();
     }
 
     /** The values in an answer that the enums of the SDK lack. It has two getters for each: {@code state} and {@code stateAsString}. */

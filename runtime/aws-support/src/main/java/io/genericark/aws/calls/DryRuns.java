@@ -1,5 +1,6 @@
 package io.genericark.aws.calls;
 
+import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.api.Preflight.Finding;
@@ -11,10 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.SdkField;
 import software.amazon.awssdk.core.SdkPojo;
 import software.amazon.awssdk.core.SdkRequest;
 import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 
@@ -31,7 +35,22 @@ public final class DryRuns {
     /** EC2's answers if a route that should be replaced does not exist yet. */
     public static final Set<String> NO_ROUTE_YET = Set.of("InvalidRoute.NotFound", "InvalidParameterValue");
 
+    private static final ExecutionAttribute<String> REJECTION = new ExecutionAttribute<>("io.genericark.aws.Rejection");
+
     private DryRuns() {}
+
+    /** The settings of an {@linkplain Attempt#invalid invalid request}, by which a record of calls tells it from a write that has failed. */
+    public static Consumer<AwsRequestOverrideConfiguration.Builder> rejectedWith(String code, CallBounds bounds) {
+        return bounds.forDryRuns().write().andThen(request -> request.putExecutionAttribute(REJECTION, code));
+    }
+
+    /** The code with which AWS should answer this request, if it only tests a permission. */
+    static Optional<String> expectedAnswer(SdkRequest request) {
+        return request.getValueForField("DryRun", Boolean.class).orElse(false)
+                ? Optional.of(WOULD_SUCCEED)
+                : request.overrideConfiguration()
+                        .flatMap(it -> it.executionAttributes().getOptionalAttribute(REJECTION));
+    }
 
     /**
      * A write to try.
@@ -95,6 +114,21 @@ public final class DryRuns {
                                             made.get(i), attempts.get(i).what())));
         }
         return List.copyOf(findings);
+    }
+
+    /**
+     * Tests an action that has no dry run for a preflight. A requested one sends the invalid request of a move. CloudTrail logs that as a
+     * failed write, on which accounts raise alarms, so the others ask IAM's simulator. Blocks.
+     *
+     * @param action names the finding of both, so that a later one replaces an earlier one
+     */
+    public static Finding withoutDryRun(KitContext ctx, String action, Attempt invalid, Callable<Finding> simulation)
+            throws KitException {
+        if (!ctx.isPreflightRequested()) {
+            return Parallel.call(ctx.timeLeft(), "the policy simulation", simulation);
+        }
+        Finding found = of(ctx.timeLeft(), List.of(invalid)).getFirst();
+        return new Finding(found.severity(), action, found.why(), found.next());
     }
 
     /**

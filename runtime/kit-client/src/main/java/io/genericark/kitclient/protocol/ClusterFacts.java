@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param lostNodes the hosts of each lost node of the resource
  * @param timeouts those of the resource's policy; empty outside of a cluster
  * @param lastOwnerStopped when the resource was taken out of service on its last owner
- * @param restartsCopies whether the move that is being prepared belongs to {@code ark data restart}
+ * @param move why the move that is being prepared is made
  * @param patience how long a restore waits before it gives way; empty if it must not
  * @param isUntouched whether the owner gets the resource back as it has left it
  * @param service what the definition of its service says about the resource
@@ -33,7 +33,7 @@ public record ClusterFacts(
         Map<String, List<String>> lostNodes,
         Optional<ActionTimeouts> timeouts,
         Optional<Instant> lastOwnerStopped,
-        boolean restartsCopies,
+        MoveFacts move,
         Optional<Duration> patience,
         boolean isUntouched,
         ServiceFacts service) {
@@ -51,7 +51,7 @@ public record ClusterFacts(
                 Map.of(),
                 Optional.empty(),
                 Optional.empty(),
-                false,
+                MoveFacts.NONE,
                 Optional.empty(),
                 false,
                 ServiceFacts.NONE);

@@ -264,8 +264,25 @@ final class ActionContext implements HostContext {
     }
 
     @Override
-    public boolean isNamedByService(String address) {
-        return service().addresses().contains(address);
+    public boolean mayBeAddedByService(String address) {
+        return service().hasChildren() || service().addresses().contains(address);
+    }
+
+    @Override
+    public boolean isMoveForced() {
+        return request.action() == KitAction.PREPARE_MOVE
+                && request.facts().move().isForced();
+    }
+
+    @Override
+    public boolean isMoveUrgent() {
+        return request.action() == KitAction.PREPARE_MOVE
+                && request.facts().move().isUrgent();
+    }
+
+    @Override
+    public boolean isPreflightRequested() {
+        return request.action() == KitAction.REQUESTED_PREFLIGHT;
     }
 
     private ServiceFacts service() {
@@ -303,7 +320,7 @@ final class ActionContext implements HostContext {
         String target = request.facts()
                 .target()
                 .orElse(peers().isEmpty() ? "other" : peers().getFirst().name());
-        boolean restart = request.facts().restartsCopies();
+        boolean restart = request.facts().move().restartsCopies();
         return Optional.of(
                 owner.equals(node()) ? new Move(Side.OWNER, target, restart) : new Move(Side.TARGET, owner, restart));
     }

@@ -9,6 +9,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.LastOwner;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.replica.Duty;
 import io.genericark.core.replication.Position;
@@ -20,12 +21,15 @@ import io.genericark.core.resource.StopContract;
 import io.genericark.core.rules.candidates.Patience;
 import io.genericark.core.rules.scheduler.PlannedMoves;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Drain;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeAddress;
 import io.genericark.core.stop.StopContracts;
 import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
+import io.genericark.kitclient.protocol.MoveFacts;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.ServiceFacts;
 import io.genericark.node.common.MemberAddresses;
@@ -35,6 +39,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -65,13 +70,31 @@ final class KitFacts {
                 lostNodes(settings, state, resource),
                 Optional.of(timeouts(resource.policy())),
                 ended(state, tag, LastOwner.Ending.STOPPED),
-                state.placementOf(tag)
-                        .preparing()
-                        .filter(move -> move.kind() == PlannedMove.Kind.RESTART)
-                        .isPresent(),
+                move(state, tag),
                 patience(settings, state, tag),
                 Patience.isUntouched(state, tag),
                 service(settings.self(), state, resource));
+    }
+
+    /** A service that moves because of its colocation is as forced and as urgent as the one that it follows. */
+    static MoveFacts move(ClusterState state, Tag tag) {
+        var restarts = state.placementOf(tag)
+                .preparing()
+                .filter(it -> it.kind() == PlannedMove.Kind.RESTART)
+                .isPresent();
+        return PlannedMoves.moving(state, tag)
+                .flatMap(placement -> placement
+                        .preparing()
+                        .map(move -> new MoveFacts(
+                                restarts,
+                                move.kind() == PlannedMove.Kind.STANDBY && isForced(state, placement),
+                                move.kind().isUrgent())))
+                .orElse(MoveFacts.NONE);
+    }
+
+    private static boolean isForced(ClusterState state, Placement drained) {
+        return !state.has(Feature.SAFE_DRAINS) // before, every drain is
+                || state.node(Objects.requireNonNull(drained.owner())).drain() == Drain.FORCED;
     }
 
     static ServiceFacts service(NodeId self, ClusterState state, Resource resource) {
@@ -89,7 +112,9 @@ final class KitFacts {
                 .flatMap(other -> Stream.concat(Stream.of(other.id()), other.parametersOn(self).values().stream()))
                 .flatMap(text -> IPV4.matcher(text).results().map(MatchResult::group))
                 .collect(Collectors.toSet());
-        return new ServiceFacts(shared.keySet(), addresses);
+        var hasChildren =
+                state.dependencies().stream().anyMatch(it -> it.parent().equals(resource.tag()));
+        return new ServiceFacts(shared.keySet(), addresses, hasChildren);
     }
 
     private static Optional<Duration> patience(NodeSettings settings, ClusterState state, Tag tag) {

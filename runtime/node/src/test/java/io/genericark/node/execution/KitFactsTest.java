@@ -34,6 +34,8 @@ class KitFactsTest {
 
         assertThat(facts.sharedParameters()).containsExactly("zone");
         assertThat(facts.addresses()).containsExactly("10.0.1.7");
+        assertThat(facts.hasChildren()).isTrue();
+        assertThat(KitFacts.service(A, state, ip).hasChildren()).isFalse();
     }
 
     private Resource create(String tag, Map<String, String> parameters, Map<String, String> onB) {

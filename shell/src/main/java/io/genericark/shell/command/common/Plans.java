@@ -169,7 +169,7 @@ public record Plans(Ark ark) {
     /** Prints the plan as the command's result. */
     public int print(ClusterSnapshot snapshot, Command.Switchover command) {
         var plan = of(snapshot, command);
-        var writes = new VipMoves(ark).preview(snapshot, command);
+        var writes = new VipMoves(ark).check(snapshot, command);
         new DiskHolders(ark).warn(snapshot, List.of(command));
         return print(
                 snapshot,
@@ -194,8 +194,7 @@ public record Plans(Ark ark) {
         return print(
                 snapshot,
                 command,
-                new PrintedPlan(
-                        "", steps, new VipMoves(ark).preview(snapshot, command), differences(snapshot, commands)),
+                new PrintedPlan("", steps, new VipMoves(ark).check(snapshot, command), differences(snapshot, commands)),
                 Message.of("This is what would happen if it were due now. To schedule it, leave out --plan"));
     }
 
@@ -247,7 +246,7 @@ public record Plans(Ark ark) {
         var writes = new ArrayList<VipMoves.Write>();
         for (var command : commands) {
             if (command instanceof Command.Switchover move) {
-                writes.addAll(moves.preview(snapshot, move));
+                writes.addAll(moves.check(snapshot, move));
             }
         }
         confirm(snapshot, commands, steps, writes);

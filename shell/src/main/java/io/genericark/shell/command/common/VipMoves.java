@@ -10,12 +10,14 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.kit.KitOverride;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.dryrun.VipDryRun;
 import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +25,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a planned move would write in AWS for the VIPs that cross regions, as this node observes it now. It only shows and warns: the kit
- * on the target decides whether a move may go on.
+ * What a planned move would write in AWS for the VIPs that cross regions, as this node observes it now. The target judges the paths
+ * by the same walk, but only after the move was submitted, and not at all in release 0.6.0. So the shell asks first. A failover never asks:
+ * any path to a running node is better than all paths to a dead one.
  */
 public record VipMoves(Ark ark) {
     /** The kit whose VIPs may have no path to another node. */
@@ -46,40 +49,50 @@ public record VipMoves(Ark ark) {
         }
     }
 
-    /** The writes, in order. Warns if they would cut off clients, or if that cannot be found out. */
-    public List<Write> preview(ClusterSnapshot snapshot, Command.Switchover command) {
+    /** The writes, in order. Fails if they would cut off clients, unless forced. Only warns if that cannot be found out. */
+    public List<Write> check(ClusterSnapshot snapshot, Command.Switchover command) {
         var state = snapshot.state();
         if (!state.resources().containsKey(command.tag()) || !state.nodes().containsKey(command.to())) {
             return List.of(); // the cluster refuses it
         }
-
-        return preview(snapshot, Hierarchies.of(state, command.tag()), command.to());
+        var anyway = command.overlook() == KitOverride.NOTHING ? Message.of("add --force") : null;
+        return check(snapshot, Hierarchies.of(state, command.tag()), command.to(), anyway);
     }
 
-    /** The writes of a scheduled switchover, if it were due now. */
-    public List<Write> preview(ClusterSnapshot snapshot, Command.ScheduleSwitchover command) {
-        return preview(snapshot, new Command.Switchover(command.tag(), command.to(), "", command.overlook()));
+    /** Checks the paths to the VIPs for a scheduled switchover. Its target checks them again when it is due. */
+    public List<Write> check(ClusterSnapshot snapshot, Command.ScheduleSwitchover command) {
+        return check(snapshot, new Command.Switchover(command.tag(), command.to(), "", command.overlook()));
     }
 
     /**
-     * The writes for all services that leave a node that is drained, removed or replaced.
+     * Checks the paths to the VIPs of all services that leave a node that is drained, removed or replaced.
      *
      * @param after the state when its services have moved
      */
-    public List<Write> previewLeaving(ClusterSnapshot snapshot, NodeId node, ClusterState after) {
+    public List<Write> checkLeaving(ClusterSnapshot snapshot, NodeId node, ClusterState after) {
+        return checkLeaving(snapshot, node, after, Message.of("run: ark node drain {} --force", node));
+    }
 
+    /** Checks the paths to the VIPs of all services that leave a node that is drained by force. It only warns. */
+    public List<Write> checkStandby(ClusterSnapshot snapshot, NodeId node, ClusterState after) {
+        return checkLeaving(snapshot, node, after, null);
+    }
+
+    private List<Write> checkLeaving(
+            ClusterSnapshot snapshot, NodeId node, ClusterState after, @Nullable Message anyway) {
         var writes = new ArrayList<Write>();
         for (var hierarchy : Hierarchies.all(snapshot.state())) {
             var to = after.placementOf(hierarchy.key()).owner();
             if (to != null
                     && node.equals(snapshot.state().placementOf(hierarchy.key()).owner())) {
-                writes.addAll(preview(snapshot, hierarchy, to));
+                writes.addAll(check(snapshot, hierarchy, to, anyway));
             }
         }
         return writes;
     }
 
-    private List<Write> preview(ClusterSnapshot snapshot, Hierarchy hierarchy, NodeId to) {
+    /** @param anyway how to overrule a refusal; null to warn instead */
+    private List<Write> check(ClusterSnapshot snapshot, Hierarchy hierarchy, NodeId to, @Nullable Message anyway) {
         var owner = snapshot.state().placementOf(hierarchy.key()).owner();
         if (to.equals(owner)) {
             return List.of();
@@ -89,7 +102,7 @@ public record VipMoves(Ark ark) {
             if (crossesRegions(Lookup.resource(snapshot, tag).kit())) {
                 var move = move(snapshot, tag, owner, to);
                 writes.addAll(move.writes());
-                warn(tag, to, move.cutOff());
+                report(tag, to, move.cutOff(), anyway);
             }
         }
         return writes;
@@ -123,7 +136,7 @@ public record VipMoves(Ark ark) {
         return new Move(writes, List.of());
     }
 
-    private void warn(Tag tag, NodeId to, List<PacketPath> cutOff) {
+    private void report(Tag tag, NodeId to, List<PacketPath> cutOff, @Nullable Message anyway) {
         if (cutOff.isEmpty()) {
             return;
         }
@@ -131,10 +144,17 @@ public record VipMoves(Ark ark) {
                 .map(path -> "  " + path.source() + " in "
                         + path.source().place().region() + ": " + path.verdict().reason())
                 .collect(Collectors.joining("\n"));
-        ark.printErr(
-                "warning: {}",
-                Message.of(
-                        "on {}, {} would lose clients that reach it now:\n{}", to, tag, Message.unstructured(clients)));
+        var problem = Message.of(
+                "on {}, {} would lose clients that reach it now:\n{}", to, tag, Message.unstructured(clients));
+        if (anyway != null) {
+            throw Exit.REFUSED.failure(
+                    "{}\nNothing was done. Next: ark vip plan {} --to {}; to move it anyway, {}",
+                    problem,
+                    tag,
+                    to,
+                    anyway);
+        }
+        ark.printErr("warning: {}", problem);
     }
 
     /** The writes as lines; nothing if there are none. */

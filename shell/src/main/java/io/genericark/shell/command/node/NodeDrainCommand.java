@@ -38,7 +38,10 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class)
     private NodeId node = Placeholders.NODE;
 
-    @Option(names = "--force", description = "stop what cannot move, and wait only until the node is empty")
+    @Option(
+            names = "--force",
+            description =
+                    "stop what cannot move, go on even if clients would lose a VIP, and wait only until the node is empty")
     private boolean force;
 
     @Mixin
@@ -59,7 +62,7 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
     }
 
     private int empty(ClusterSnapshot snapshot, SetMode command) throws InterruptedException {
-        var writes = new VipMoves(ark()).previewLeaving(snapshot, node, Plans.afterMoves(snapshot, command));
+        var writes = new VipMoves(ark()).checkStandby(snapshot, node, Plans.afterMoves(snapshot, command));
         if (planning.isPlan()) {
             return plans().preview(snapshot, List.of(command));
         }
@@ -81,7 +84,7 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
         var after = Plans.afterMoves(snapshot, command);
         services.forEach(tag -> requireSuccessor(snapshot, after, tag));
         plans().requireHarmless(snapshot, List.of(command));
-        var writes = new VipMoves(ark()).previewLeaving(snapshot, node, after);
+        var writes = new VipMoves(ark()).checkLeaving(snapshot, node, after);
         if (planning.isPlan()) {
             return plans().preview(snapshot, List.of(command));
         }

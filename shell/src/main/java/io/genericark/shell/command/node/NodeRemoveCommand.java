@@ -43,7 +43,7 @@ final class NodeRemoveCommand extends Subcommand implements Callable<Integer> {
             Plans.requirePossible(now, List.of(command));
         }
         plans().requireHarmless(now, List.of(command));
-        new VipMoves(ark()).previewLeaving(now, node, Plans.afterMoves(now, command));
+        new VipMoves(ark()).checkLeaving(now, node, Plans.afterMoves(now, command));
         if (planning.isPlan()) {
             return plans().preview(now, List.of(command));
         }

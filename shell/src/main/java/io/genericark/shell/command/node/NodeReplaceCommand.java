@@ -108,7 +108,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
         plans().requireHarmless(snapshot, List.of(replace));
         // the new node inherits nothing, so the services move as if the old one went into standby
         new VipMoves(ark())
-                .previewLeaving(snapshot, old, Plans.afterMoves(snapshot, new Command.SetMode(old, NodeMode.STANDBY)));
+                .checkLeaving(snapshot, old, Plans.afterMoves(snapshot, new Command.SetMode(old, NodeMode.STANDBY)));
         var code = CommandSubmitter.afterReview(ark()).service(replace, wait, this::replaced);
         printRemainingSteps(inheritance);
         return code;
@@ -123,7 +123,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
             var now = snapshot();
             var remove = new RemoveNode(old);
             plans().requireHarmless(now, List.of(remove));
-            new VipMoves(ark()).previewLeaving(now, old, Plans.afterMoves(now, remove));
+            new VipMoves(ark()).checkLeaving(now, old, Plans.afterMoves(now, remove));
             isReady = true;
         } finally {
             if (!isReady) {

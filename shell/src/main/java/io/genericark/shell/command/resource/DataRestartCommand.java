@@ -16,6 +16,7 @@ import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.PlanOptions;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.command.common.VipMoves;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
@@ -151,7 +152,7 @@ public final class DataRestartCommand extends Subcommand implements Callable<Int
             printErr("warning: with replication=strict, writes to {} wait while a replica restarts", tag);
         }
         if (yes) {
-
+            new VipMoves(ark()).check(snapshot, move);
             plans().warn(snapshot, List.of(move));
         } else {
             printErr("The replicas of {} restart one by one. Then the primary restarts by this switchover:", tag);

@@ -115,10 +115,10 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
         if (plan) {
             return new Plans(ark()).print(before, new Switchover(tag, to, "", command.overlook()));
         }
-        if (!yes) {
+        if (yes) {
+            new VipMoves(ark()).check(before, command);
+        } else {
             new Plans(ark()).confirm(before, command);
-        } else if (force) { // the target is not asked
-            new VipMoves(ark()).preview(before, command);
         }
         return new CommandSubmitter(ark())
                 .service(command, wait, now -> Progress.switchedOver(before, now, moved(now), to));
@@ -138,9 +138,7 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
                     command.tag(),
                     command.to());
         }
-        if (command.overlook() != KitOverride.NOTHING) {
-            new VipMoves(ark()).preview(snapshot, command);
-        }
+        new VipMoves(ark()).check(snapshot, command);
         plans().warn(snapshot, List.of(command));
         return submitter()
                 .service(
@@ -178,7 +176,7 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
         if (plan) {
             return new Plans(ark()).print(snapshot, command);
         }
-        new VipMoves(ark()).preview(snapshot, command);
+        new VipMoves(ark()).check(snapshot, command);
         var exit = submitter().now(command);
         printErr(FutureTime.confirmation(time.toInstant().toEpochMilli(), now));
         return exit;

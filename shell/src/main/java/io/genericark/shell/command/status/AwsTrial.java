@@ -139,7 +139,7 @@ final class AwsTrial {
                         it.tag(),
                         it.id(),
                         it.kit(),
-                        KitAction.PREFLIGHT,
+                        KitAction.REQUESTED_PREFLIGHT,
                         it.parametersOn(self),
                         it.policy().checkTimeoutMillis()));
             } else {

@@ -75,8 +75,12 @@ public record ReachabilityCheck(CidrBlock vip, String owner, List<PortRange> por
 
     /** The first failing path of each source that works in this walk, or may, and does not in a later one. */
     public List<PacketPath> lostIn(ReachabilityCheck later) {
-        Set<Source> served = served();
-        return later.failures().stream()
+        return later.losing(served());
+    }
+
+    /** The first failing path of each of these sources. The shell and the target of a planned move both judge its paths by this. */
+    public List<PacketPath> losing(Set<Source> served) {
+        return failures().stream()
                 .filter(path -> served.contains(path.source()))
                 .toList();
     }
