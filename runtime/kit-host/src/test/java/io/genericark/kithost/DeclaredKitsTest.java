@@ -405,6 +405,18 @@ class DeclaredKitsTest {
     }
 
     @Test
+    void aLetgoGetsTheVariablesThatItsRemoveGets() throws Exception {
+        describe("type = managed, parameters { pool { default = blue } }");
+        files.checking(draft(), "true").executable(draft(), "letgo", "echo $2 $ARK_PARAM_POOL >released");
+        succeed(RESTORE);
+
+        var step = new ProcessBuilder(host.releaseSteps(kit).getFirst()).directory(directory.toFile());
+        assertThat(step.start().waitFor()).isZero();
+
+        assertThat(file("released")).hasContent(kit + " blue");
+    }
+
+    @Test
     void aContradictionFailsAFirstStartAndWarnsAtALaterOne() {
         files.file(kit + ".js", """
                 export const kit = { type: 'managed' };

@@ -290,7 +290,11 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     public void registerReleaseStep(KitContext ctx) {
         Path step = FILES.program(location, "letgo");
         if (FILES.isExecutable(step)) {
-            ctx.letGo(LetGoStep.of(step.toString(), "-t", ctx.tag(), "-i", ctx.id()));
+            List<String> argv = List.of(step.toString(), "-t", ctx.tag(), "-i", ctx.id());
+            ctx.letGo(
+                    isDeclared() && ctx instanceof HostContext host
+                            ? RemoveAsReleaseStep.of(argv, host)
+                            : new LetGoStep(argv));
         } else if (hasReleaseStep() && ctx instanceof HostContext host) {
             ctx.letGo(
                     hasStatus(verbs) && !Platform.isWindows()

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The release step of a kit with {@code releaseStep = remove}: its own remove, in its directory and with its parameters. */
+/** A program of a kit as its release step. It runs as the kit's remove does: in its directory, and with its parameters. */
 final class RemoveAsReleaseStep {
     private static final String RUN = """
             cd "${ARK_SCRIPT%/*}/" || exit
