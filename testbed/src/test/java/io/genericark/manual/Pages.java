@@ -14,9 +14,13 @@ final class Pages {
             .toAbsolutePath()
             .normalize();
 
-    /** The release that the manual describes: the first one in the changelog. */
-    static final String VERSION =
-            read(ROOT.resolve("CHANGELOG.md")).split("\n## ", 2)[1].split("\\s", 2)[0];
+    /** The version that the manual's samples show. Like that of the build, it changes only with a release. */
+    static final String VERSION = read(ROOT.resolve("CHANGELOG.md"))
+            .lines()
+            .filter(line -> line.startsWith("## ") && !line.endsWith("(not released)"))
+            .findFirst()
+            .orElseThrow()
+            .split(" ")[1];
 
     private Pages() {}
 
