@@ -49,6 +49,17 @@ class PushLintTest {
     }
 
     @Test
+    void forcePushesACallThatMayNeverBeReached() throws IOException {
+        var refused = push("const unused = (ctx) => ctx.spwan(['web']);\n");
+        var forced = Ran.ark(dir.resolve("admin.sock"), "kit", "push", "web", "--force");
+
+        assertThat(refused.err()).contains("ark kit push web --force");
+        assertThat(forced.code()).isZero();
+        assertThat(forced.err()).contains("ctx has no spwan");
+        assertThat(forced.out()).contains("kit web is on node-a node-b node-c");
+    }
+
+    @Test
     void whatLintOnlySuspectsIsPrintedAndPushed() throws IOException {
         var ran = push("export function restore(ctx) {\n  if (ctx.spawns) ctx.spawns(['web']);\n}\n");
 

@@ -75,6 +75,18 @@ class FetchAndTimersTest {
                 function restore(ctx) { setTimeout(() => ctx.warn([URL, Response, fetch(ctx)].join())); }
                 function remove() {}
                 """);
+        scripts.file("polyfills.js", "globalThis.URL ??= 'url'; globalThis.TextEncoder ||= 'encoder';");
+        scripts.file("fallbacks.js", """
+                import './polyfills.js';
+                export const kit = { needs: ['exec'] };
+                export function restore(ctx) {
+                  if (typeof fetch === 'undefined') globalThis.fetch = () => 'fetch';
+                  const clock = typeof performance === 'object' ? 'ours' : 'clock';
+                  ctx.warn([fetch(), URL, TextEncoder, clock, btoa('a')].join());
+                }
+                export const remove = () => typeof atob === 'function' || atob('');
+                export const quickCheck = () => require('node:net');
+                """);
         Path secret = Files.createDirectories(directory.resolve("secrets")).resolve("db");
         Files.writeString(secret, SECRET);
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
@@ -121,6 +133,11 @@ class FetchAndTimersTest {
             (await fetch('URL/endless')).text()                                 | UNKNOWN    | only 4 MiB
             Promise.all([...Array(40)].map(async () => (await fetch('URL/endless')).text())) | UNKNOWN | only 4 MiB
             fetch('URL/endless-head')                                           | UNKNOWN    | /endless-head failed
+            (await (await fetch('URL/deflate')).text()) === 'packed'            | HEALTHY    | ""
+            (await (await fetch('URL/raw-deflate')).text()) === 'packed'        | HEALTHY    | ""
+            (await (await fetch('URL/encoded/identity,x-gzip')).text()) === 'packed' | HEALTHY | ""
+            (await fetch('URL/encoded/br')).ok                                  | HEALTHY    | ""
+            (await fetch('URL/encoded/br')).text()                              | UNKNOWN    | is encoded as br
             fetch('URL/circle')                                                 | UNKNOWN    | more than 20 redirects
             fetch('URL/redirect/302?file:///nowhere')                           | UNKNOWN    | must start with http://
             Promise.all([...Array(257)].map(() => fetch('URL/hang')))           | UNKNOWN    | 256 requests are waiting
@@ -282,6 +299,20 @@ class FetchAndTimersTest {
         FromHost.Finished finished = host.run("own-names", RESTORE, "own");
 
         assertThat(finished.warning()).as(finished.reason()).isEqualTo("mine,also mine,own");
+    }
+
+    @Test
+    void aKitThatTestsForANameKeepsItsFallback() {
+        FromHost.Finished finished = host.run("fallbacks", RESTORE, "fallbacks");
+
+        assertThat(finished.warning()).as(finished.reason()).isEqualTo("fetch,url,encoder,clock,YQ==");
+        assertThat(host.run("fallbacks", KitAction.REMOVE, "fallbacks").reason())
+                .contains("atob is not defined", "delete the test");
+    }
+
+    @Test
+    void theErrorOfRequireNamesTheCallForThatModule() {
+        assertThat(host.run("fallbacks", QUICK_CHECK, "required").reason()).contains("ctx.tcpConnect");
     }
 
     @Test

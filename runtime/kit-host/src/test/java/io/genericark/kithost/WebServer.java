@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -19,6 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterInputStream;
 import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -124,8 +127,18 @@ final class WebServer implements AutoCloseable {
                         "{\"status\":\"ok\",\"city\":\"東京\"}");
             case "binary" -> send(out, request, "200 OK", "", new byte[] {0, 65, (byte) 0xff, (byte) 0xc3});
             case "gzip" -> send(out, request, "200 OK", "Content-Encoding: gzip\r\n", zipped("packed"));
+            case "deflate" -> send(out, request, "200 OK", "Content-Encoding: deflate\r\n", deflated(new Deflater()));
+            case "raw-deflate" ->
+                send(out, request, "200 OK", "Content-Encoding: Deflate\r\n", deflated(new Deflater(1, true)));
+            case "encoded" -> send(out, request, "200 OK", "Content-Encoding: " + path[2] + "\r\n", zipped("packed"));
             case "large" -> send(out, request, "200 OK", "", "é".repeat(500_000));
             default -> send(out, request, "200 OK", "", "hello");
+        }
+    }
+
+    private static byte[] deflated(Deflater deflater) throws IOException {
+        try (deflater) {
+            return new DeflaterInputStream(new ByteArrayInputStream("packed".getBytes(UTF_8)), deflater).readAllBytes();
         }
     }
 

@@ -2,15 +2,21 @@ package io.genericark.kitclient.protocol;
 
 import static java.util.Map.entry;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What browsers and Node.js have, but JavaScript kits do not, and what a kit uses instead. */
 public final class MissingGlobals {
+    private static final String STREAMS = "strings, or the methods text and bytes of a response";
+    private static final String PATHS = "an absolute path, such as one from ctx.parameters";
+
     private static final Map<String, String> SUBSTITUTES = Map.ofEntries(
             entry("setImmediate", "setTimeout(function, 0)"),
+            entry("clearImmediate", "clearTimeout"),
             entry("XMLHttpRequest", "fetch(url)"),
             entry(
                     "require",
@@ -19,31 +25,63 @@ public final class MissingGlobals {
             entry(
                     "Java",
                     "ctx.exec(['program', 'argument']) and the other functions of ctx, or write the kit as a jar"),
-            entry("Buffer", "strings, TextEncoder and TextDecoder, or btoa and atob for Base64"));
+            entry("Buffer", "strings, TextEncoder and TextDecoder, or btoa and atob for Base64"),
+            entry("crypto", "Math.random, or ctx.exec with a program such as openssl"),
+            entry("Blob", "a string or a Uint8Array"),
+            entry("FormData", "URLSearchParams"),
+            entry("WebSocket", "ctx.tcpConnect(address, port), or ctx.exec with a client"),
+            entry("EventTarget", "functions and promises"),
+            entry("ReadableStream", STREAMS),
+            entry("WritableStream", STREAMS),
+            entry("TransformStream", STREAMS),
+            entry("global", "globalThis"),
+            entry("window", "globalThis"),
+            entry("__dirname", PATHS),
+            entry("__filename", PATHS));
+
+    private static final Map<String, String> MODULES = Map.ofEntries(
+            entry("fs", "ctx.readFile, ctx.writeFile, ctx.exists, ctx.listDir and ctx.removeFile"),
+            entry("child_process", "a call such as ctx.exec(['program', 'argument']), or ctx.spawn for the service,"),
+            entry("net", "ctx.tcpConnect(address, port)"),
+            entry("http", "ctx.http(url) or fetch(url)"),
+            entry("https", "ctx.http(url) or fetch(url)"),
+            entry("dns", "ctx.dns(name)"),
+            entry("os", "ctx.node for the node's name, or ctx.exec(['uname', '-a']) and the like,"),
+            entry("path", "a string such as `${directory}/name`"),
+            entry("timers", "ctx.sleep(time) or the global setTimeout"),
+            entry("url", "the global URL"));
 
     private static final Pattern UNDEFINED = Pattern.compile("ReferenceError: (\\w+) is not defined");
-    private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"|`[^`]*`");
-    private static final Pattern USED = Pattern.compile(
-            "(?<![\\w.$])(" + String.join("|", SUBSTITUTES.keySet()) + ")(\\(|\\.(env|exit|argv|from|alloc)\\b)");
+    private static final Pattern REQUIRED = Pattern.compile("\\brequire\\(\\s*['\"`]([^'\"`]+)");
 
     private MissingGlobals() {}
 
-    /** What to use instead of the name that an error message of JavaScript calls undefined. */
-    public static String next(String message) {
+    /** The name that an error message of JavaScript calls undefined. */
+    public static Optional<String> undefinedIn(String message) {
         Matcher undefined = UNDEFINED.matcher(message);
-        return undefined.find() ? SUBSTITUTES.getOrDefault(String.valueOf(undefined.group(1)), "") : "";
+        return undefined.find() ? Optional.of(undefined.group(1)) : Optional.empty();
     }
 
-    /** A use of such a name, and what to write instead. */
-    public record Use(String name, String instead) {}
+    /**
+     * What to use instead of a name; empty if it is none of these.
+     *
+     * @param line the code that uses it, which tells the module of a {@code require}
+     */
+    public static Optional<String> insteadOf(String name, String line) {
+        List<String> required =
+                REQUIRED.matcher(line).results().map(call -> call.group(1)).toList();
+        return insteadOfModules(name.equals("require") ? required : List.of())
+                .or(() -> Optional.ofNullable(SUBSTITUTES.get(name)));
+    }
 
-    /** The first use in a line of a script. */
-    public static Optional<Use> in(String line) {
-        Matcher used = USED.matcher(QUOTED.matcher(line).replaceAll("''").replaceFirst("//.*", ""));
-        if (!used.find()) {
-            return Optional.empty();
-        }
-        String name = String.valueOf(used.group(1));
-        return Optional.of(new Use(name, SUBSTITUTES.getOrDefault(name, "")));
+    /** What to use instead of these modules; empty if none is a common one of Node.js. */
+    public static Optional<String> insteadOfModules(List<String> modules) {
+        return Optional.of(modules.stream()
+                        .map(module -> module.replaceAll("^node:|/promises$", ""))
+                        .filter(MODULES::containsKey)
+                        .distinct()
+                        .map(module -> MODULES.get(module) + " instead of " + module)
+                        .collect(Collectors.joining("; ")))
+                .filter(advice -> !advice.isEmpty());
     }
 }

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>its own file, and whatever that imports, directly or not;
- *   <li>the helpers whose names are in its strings, such as a program that it starts. In Python, a file that uses {@code __file__} may also
- *       name data files;
+ *   <li>the helpers in its language whose names are in its strings, such as a program that it starts. A data file that it only opens
+ *       is not part of it, because that may differ between nodes on purpose;
  *   <li>all helpers in its language, if it computes the name of one.
  * </ul>
  *
@@ -187,11 +187,8 @@ public final class KitSources {
                 .flatMap(literal -> Arrays.stream(BETWEEN_NAMES.split(literal.content(), -1)))
                 .collect(Collectors.toSet());
         boolean computes = computesNames(source, imports);
-        boolean readsData = source.isPython() && source.code().contains("__file__");
-        Stream<Path> byName = helpers.stream().filter(file -> {
-            boolean isNamed = words.contains(String.valueOf(file.getFileName()));
-            return isInLanguage(file) ? isNamed || computes : isNamed && readsData;
-        });
+        Stream<Path> byName = helpers.stream()
+                .filter(file -> isInLanguage(file) && (computes || words.contains(String.valueOf(file.getFileName()))));
         return source.isPython() && words.contains("-m")
                 ? Stream.concat(byName, modulesRunBy(words).filter(helpers::contains))
                 : byName;

@@ -73,7 +73,7 @@ class KitSourcesTest {
             important = words; from_import = 1                        |
             ctx.spawn(['python3', 'words.py', '/srv/other.py'])       | words.py
             ctx.spawn(['python3', '-m', 'pkg.b'])                     | pkg/__init__.py pkg/b.py
-            open(os.path.join(os.path.dirname(__file__), 'pkg', 'flags.txt')) | pkg/flags.txt
+            open(os.path.join(os.path.dirname(__file__), 'pkg', 'flags.txt')) |
             ctx.read_file('/etc/flags.txt')                           |
             importlib.import_module(name)                             | pkg/__init__.py pkg/a.py pkg/b.py words.py
             sys.path.insert(0, here)                                  | pkg/__init__.py pkg/a.py pkg/b.py words.py

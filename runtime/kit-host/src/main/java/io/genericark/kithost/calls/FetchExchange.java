@@ -15,7 +15,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.zip.GZIPInputStream;
 
 /**
  * One request of {@code fetch} on its own virtual thread. It reports the response's head, and then the body if the script
@@ -122,12 +121,10 @@ final class FetchExchange {
     }
 
     private Event body(HttpResponse<?> response, InputStream sent) throws IOException, InterruptedException {
-        boolean isCompressed = !request.method().equals("HEAD")
-                && response.headers().allValues("content-encoding").contains("gzip");
         InputStream body;
         byte[] part;
         try {
-            body = isCompressed ? new GZIPInputStream(sent) : sent;
+            body = ContentCodings.decoded(sent, response.headers().allValues("content-encoding"), errors);
             part = body.readNBytes(READ_AHEAD_BYTES);
         } finally {
             bodyWanted.await(); // also a broken body matters only to a script that reads it

@@ -2,6 +2,7 @@ package io.genericark.kithost.script;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import io.genericark.api.Ability;
 import io.genericark.api.DataCheck;
 import io.genericark.api.Health;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -87,7 +89,7 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         if (KitAction.ofScript(action -> functions.contains(action.word())).isEmpty() && kit.isMissingNode()) {
             return Optional.empty();
         }
-        Config config = kit.isObject() ? ConfigFactory.parseString(kit.toString()) : ConfigFactory.empty();
+        Config config = kit.isObject() ? description(kit) : ConfigFactory.empty();
         Predicate<KitAction> has = action -> functions.contains(action.word());
         Declaration declaration = ScriptDescription.declaration(config, has);
         Set<Ability> abilities;
@@ -120,6 +122,13 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
                 declaration,
                 ScriptDescription.needs(config),
                 ScriptDescription.remote(config)));
+    }
+
+    /** Not parsed as text, because errors would then name a line of that text. */
+    private static Config description(JsonNode kit) {
+        Map<String, Object> members =
+                JsonMapper.shared().convertValue(kit, new TypeReference<Map<String, Object>>() {});
+        return ConfigValueFactory.fromMap(members, "the kit object").toConfig();
     }
 
     private static JsonNode describe(ScriptFile file) {

@@ -43,13 +43,29 @@ final class GuestErrors {
                     place(guest),
                     language == PolyglotEngine.Language.PYTHON ? Python.DECLARE_SYSTEM + ", or use ctx" : "");
         }
-        String instead = MissingGlobals.next(message);
         return new KitException(
                 kind(member(guest, "kind")),
                 message,
                 placeAfter(message, place(guest)),
-                instead.isEmpty() ? "" : "kits have no such name; use " + instead,
+                MissingGlobals.undefinedIn(message)
+                        .map(name -> adviceFor(name, guest))
+                        .orElse(""),
                 new ScriptError(member(guest, "health"), callStack(guest)));
+    }
+
+    private static String adviceFor(String undefined, PolyglotException thrown) {
+        if (JavaScriptGlobals.ADDED.contains(undefined)) {
+            return "a kit that tests whether " + undefined
+                    + " exists keeps its own fallback; to get ark's, delete the test";
+        }
+        String line = section(thrown)
+                .map(section -> section.getSource()
+                        .getCharacters(section.getStartLine())
+                        .toString())
+                .orElse("");
+        return MissingGlobals.insteadOf(undefined, line)
+                .map(instead -> "kits have no such name; use " + instead)
+                .orElse("");
     }
 
     /**
@@ -140,15 +156,19 @@ final class GuestErrors {
 
     /** The innermost line of the kit's own files. */
     static String place(PolyglotException thrown) {
+        return section(thrown)
+                .map(section -> "at " + section.getSource().getName() + ":" + section.getStartLine())
+                .orElse(NO_PLACE);
+    }
+
+    private static Optional<SourceSection> section(PolyglotException thrown) {
         SourceSection own = thrown.getSourceLocation();
         return StreamSupport.stream(thrown.getPolyglotStackTrace().spliterator(), false)
                 .filter(PolyglotException.StackFrame::isGuestFrame)
                 .map(PolyglotException.StackFrame::getSourceLocation)
                 .filter(GuestErrors::isOfAKit)
                 .findFirst()
-                .or(() -> Optional.ofNullable(own).filter(GuestErrors::isOfAKit))
-                .map(section -> "at " + section.getSource().getName() + ":" + section.getStartLine())
-                .orElse(NO_PLACE);
+                .or(() -> Optional.ofNullable(own).filter(GuestErrors::isOfAKit));
     }
 
     private static boolean isOfAKit(@Nullable SourceSection section) {

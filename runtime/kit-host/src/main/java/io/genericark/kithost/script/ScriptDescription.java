@@ -290,8 +290,9 @@ final class ScriptDescription {
     }
 
     private static ParameterSpec parameter(String name, Config config) {
-        onlyKnown(config, PARAMETER);
-        ParameterType type = type(config);
+        String where = where(config) + "parameter " + name + ": ";
+        onlyKnown(config, PARAMETER, where);
+        ParameterType type = type(config, where);
         String help = text(config, "help", "");
         boolean required = config.hasPath("required") && config.getBoolean("required");
         ParameterSpec spec = required ? ParameterSpec.required(name, type, help) : byDefault(config, name, type, help);
@@ -321,13 +322,13 @@ final class ScriptDescription {
         return type == ParameterType.DURATION ? config.getDuration(key).toMillis() : config.getLong(key);
     }
 
-    private static ParameterType type(Config config) {
+    private static ParameterType type(Config config, String where) {
         String word = text(config, "type", "text");
         return Arrays.stream(ParameterType.values())
                 .filter(type -> type.name().equals(word.toUpperCase(Locale.ROOT)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        where(config) + "type '" + word + "' is unknown; use text, integer, flag, duration or list"));
+                        where + "type '" + word + "' is unknown; use text, integer, flag, duration or list"));
     }
 
     private static String text(Config config, String key, String otherwise) {
@@ -339,9 +340,13 @@ final class ScriptDescription {
     }
 
     private static void onlyKnown(Config config, Set<String> known) {
+        onlyKnown(config, known, where(config));
+    }
+
+    private static void onlyKnown(Config config, Set<String> known, String where) {
         for (String key : config.root().keySet()) {
             if (!known.contains(key)) {
-                throw new IllegalArgumentException(where(config) + "'" + key + "' is unknown here; use one of "
+                throw new IllegalArgumentException(where + "'" + key + "' is unknown here; use one of "
                         + String.join(", ", known.stream().sorted().toList()));
             }
         }

@@ -2,6 +2,7 @@ package io.genericark.authoring.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.authoring.KitTypes;
 import io.genericark.authoring.Scratch;
 import io.genericark.core.Severity;
 import io.genericark.kitclient.protocol.FromHost;
@@ -74,11 +75,34 @@ class LintTest {
             }
             """);
 
-        assertThat(ScriptText.findings(directory.resolve("node.js")))
+        assertThat(Lint.ofFiles(directory.resolve("node.js"), new KitTypes(directory)))
                 .extracting(finding -> finding.line() + " " + finding.next())
                 .satisfiesExactly(
-                        first -> assertThat(first).startsWith("1 use import"),
+                        first -> assertThat(first).startsWith("1 use ctx.readFile"),
                         second -> assertThat(second).isEqualTo("6 use setTimeout(function, 0)"));
+    }
+
+    @Test
+    void aLoadErrorNamesWhatToWriteAndNothingElse() throws Exception {
+        script("modules.js", "import fs from 'node:fs/promises';\nimport os from 'os';\nexport function restore() {}");
+        script(
+                "int.js",
+                "export const kit = { type: 'daemon', parameters: { port: { type: 'int' } } }, restore = () => {};");
+
+        var ready = Scratch.kits(directory, directory.resolve("no-plugins"), Set.of());
+
+        assertThat(Lint.of(ready, directory.resolve("modules.js")).orElseThrow())
+                .map(finding -> finding.diagnostic().sentence())
+                .singleElement()
+                .asString()
+                .contains("ctx.writeFile", "ctx.node")
+                .doesNotContain("fix it");
+        assertThat(Lint.of(ready, directory.resolve("int.js")).orElseThrow())
+                .map(finding -> finding.diagnostic().sentence())
+                .singleElement()
+                .asString()
+                .contains("parameter port: type 'int' is unknown")
+                .doesNotContain("String: 1");
     }
 
     @Test

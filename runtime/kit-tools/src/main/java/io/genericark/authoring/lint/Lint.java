@@ -65,6 +65,9 @@ public final class Lint {
             for (ScriptSource script : scripts) {
                 findings.addAll(script.file().equals(path) ? List.of() : ScriptText.findingsInHelper(script.file()));
                 findings.addAll(ShortTimes.findings(script));
+                findings.addAll(UndefinedVariables.findings(script, scripts));
+                findings.addAll(ResultMistakes.ofRequests(script));
+                findings.addAll(script.file().equals(path) ? ResultMistakes.ofCheck(script) : List.of());
             }
             findings.addAll(new UnknownNames(scripts, types).findings());
             findings.addAll(scripts.isEmpty() ? List.of() : SandboxedPython.findings(path));

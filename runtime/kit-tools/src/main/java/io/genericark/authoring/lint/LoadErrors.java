@@ -13,20 +13,24 @@ final class LoadErrors {
     /** File and line: {@code at web.js:3}, {@code .../kit.conf: 3: ...}, {@code /.../restore:1: ...}. */
     private static final Pattern PLACE = Pattern.compile("([^\\s:()]+\\.(?:js|mjs|py|conf)|/[^\\s:()]+): ?(\\d+)");
 
+    private static final String ADVICE = ". Next: ";
     private static final String FIX = "fix it. Nodes that have an earlier version use that one until they restart";
 
     private LoadErrors() {}
 
     static LintFinding finding(RefusedFile refused) {
+        int advice = refused.reason().lastIndexOf(ADVICE);
+        String text = advice < 0 ? refused.reason() : refused.reason().substring(0, advice);
+        String next = advice < 0 ? FIX : refused.reason().substring(advice + ADVICE.length());
         var place = PLACE.matcher(refused.reason());
         if (!place.find()) {
-            return LintFinding.error(refused.file(), 0, refused.reason(), FIX);
+            return LintFinding.error(refused.file(), 0, text, next);
         }
         return LintFinding.error(
                 file(Path.of(refused.file()), String.valueOf(place.group(1))),
                 Integer.parseInt(String.valueOf(place.group(2))),
-                refused.reason(),
-                FIX);
+                text,
+                next);
     }
 
     static LintFinding finding(KitInfo kit, Preflight.Finding found) {

@@ -1,7 +1,6 @@
 package io.genericark.authoring.lint;
 
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.MissingGlobals;
 import io.genericark.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,13 +63,9 @@ final class ScriptText {
         }
         List<LintFinding> findings = new ArrayList<>();
         boolean python = file.toString().endsWith(".py");
-        boolean javaScript = file.toString().matches(".*\\.m?js");
         for (int i = 0; i < lines.size(); i++) {
             if (!COMMENT.matcher(lines.get(i)).find()) {
                 findings.addAll(line(file, i + 1, lines.get(i), python, actions));
-                if (javaScript) {
-                    findings.addAll(missing(file, i + 1, lines));
-                }
             }
         }
         return findings;
@@ -98,21 +93,6 @@ final class ScriptText {
                             "rename it to " + known)));
         }
         return findings;
-    }
-
-    /** Uses of a name that neither JavaScript kits nor the file have. */
-    private static List<LintFinding> missing(Path file, int number, List<String> lines) {
-        return MissingGlobals.in(lines.get(number - 1)).stream()
-                .filter(use -> lines.stream().noneMatch(line -> declares(line, use.name())))
-                .map(use -> LintFinding.warning(
-                        file.toString(), number, "JavaScript kits have no " + use.name(), "use " + use.instead()))
-                .toList();
-    }
-
-    private static boolean declares(String line, String name) {
-        return Pattern.compile("\\b((function|class|const|let|var)\\s+|import\\b.*\\b)" + name + "\\b")
-                .matcher(line)
-                .find();
     }
 
     /** Whether a name is a valid spelling of a known action. Python may also write {@code quick_check}. */

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
  * Finds the names that a kit asks of {@code ctx}, and that the declared types lack.
  *
  * <p>Any variable may be called {@code ctx}, and a kit may test for a name that only later versions have. So a finding is an error only if
- * the line must throw: nothing else in the file is assigned to {@code ctx}, the kit has the name nowhere else, and the name is either a
- * near miss or called in an action that catches nothing.
+ * the line must throw: nothing else in the file is assigned to {@code ctx}, the kit has the name nowhere else, its function catches
+ * nothing, and the name is either a near miss or called in an action.
  */
 final class UnknownNames {
     /** The parts of ctx that have names of their own, and their types. */
@@ -36,7 +36,7 @@ final class UnknownNames {
     private static final Pattern FUNCTION = Pattern.compile(
             "(?m)^(?:export +)?(?:async +)?(?:(?:function|def) +(\\w+) *|const +(\\w+) *= *(?:async *)?)\\(\\s*(\\w*)");
 
-    private static final Pattern NEXT_STATEMENT = Pattern.compile("\\n[^\\s)]");
+    private static final Pattern TRY = Pattern.compile("\\b(?:try|suppress)\\b");
     private static final Pattern REASSIGNED = Pattern.compile(
             "(?<![\\w.$])ctx\\s*(?::[^=\\n(),]*)?=(?![=>]|\\s*ctx\\b)|\\b(?:as|for|const|let|var|import) +ctx\\b");
 
@@ -108,7 +108,9 @@ final class UnknownNames {
                 isContext
                                 && isOnlyUsed
                                 && throwsThere
-                                && (meant.isPresent() || isInActionWithoutTry(script, use.start()))
+                                && !isAfterTry(script, use.start())
+                                && !isReadWithoutCall(script, name)
+                                && (meant.isPresent() || isInAction(script, use.start()))
                         ? LintFinding.error(script.file().toString(), line, text, next)
                         : LintFinding.warning(script.file().toString(), line, text, next));
     }
@@ -118,24 +120,34 @@ final class UnknownNames {
         String word = Pattern.quote(name) + "(?![\\w$])";
         String asMember = "(?<![\\w$.])" + word + "\\s*(?:[:,}]|\\([^()]*\\)\\s*\\{)|\\bdef +" + word + "|\\." + word
                 + "\\s*=(?!=)";
-        String tested =
-                "(?:\\btypeof +|\\bif *\\( *|!)[\\w.]+\\." + word + "(?!\\s*\\()|\\." + word + "\\s*(?:&&|\\|\\||\\?)";
+        String tested = "(?:\\btypeof +|\\bif *\\( *|!)[\\w.]+\\." + word + "(?!\\s*\\()|\\." + word
+                + "\\s*(?:&&|\\|\\||\\?|[!=]==?\\s*(?:undefined|null)\\b)";
         return Pattern.compile(asMember + "|" + tested).matcher(script.code()).find()
                 || script.literals().stream()
                         .anyMatch(literal -> literal.content().equals(name)
                                 && script.code().matches("(?s).*(?:\\b(?:has|get|set)attr\\(|\\bhasOwn|['\"] +in ).*"));
     }
 
-    private boolean isInActionWithoutTry(ScriptSource script, int position) {
-        for (Matcher function = FUNCTION.matcher(script.code()); function.find() && function.start() < position; ) {
-            String before = script.code().substring(function.start(), position);
-            if (script.equals(scripts.getFirst())
-                    && isAction(function)
-                    && !NEXT_STATEMENT.matcher(before).find()) {
-                return !before.matches("(?s).*\\btry\\b.*");
-            }
-        }
-        return false;
+    /** JavaScript reads a missing name as undefined, which the kit may then test in any way. */
+    private static boolean isReadWithoutCall(ScriptSource script, String name) {
+        return !script.isPython()
+                && Pattern.compile("\\." + Pattern.quote(name) + "(?![\\w$(])")
+                        .matcher(script.code())
+                        .find();
+    }
+
+    private static boolean isAfterTry(ScriptSource script, int position) {
+        return TRY.matcher(script.code())
+                .region(Blocks.startOfOutermost(script.code(), position), position)
+                .find();
+    }
+
+    private boolean isInAction(ScriptSource script, int position) {
+        Matcher function = FUNCTION.matcher(script.code())
+                .region(
+                        Blocks.startOfOutermost(script.code(), position),
+                        script.code().length());
+        return script.equals(scripts.getFirst()) && function.lookingAt() && isAction(function);
     }
 
     private static boolean isAction(MatchResult function) {
@@ -143,7 +155,7 @@ final class UnknownNames {
     }
 
     /** The known name of which this one is a near miss. */
-    private static Optional<String> meant(String name, Set<String> known) {
+    static Optional<String> meant(String name, Set<String> known) {
         int length = plain(name).length();
         int tolerated = length <= 2 ? 0 : length <= 6 ? 1 : 2;
         return known.stream()

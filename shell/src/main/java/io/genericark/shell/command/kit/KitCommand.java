@@ -99,12 +99,14 @@ public final class KitCommand extends Subcommand {
                     @Nullable
                     List<NodeId> to,
             @Option(names = "--yes", description = "replace changes on other nodes without asking") boolean yes,
+            @Option(names = "--force", description = "push although lint finds a name that ctx does not have")
+                    boolean force,
             @Mixin WaitOptions wait)
             throws InterruptedException {
         refuseArchive(KitCompatibility.baseName(name));
         ark().node().kitsToUse(KitCompatibility.baseName(name)).kits().stream()
                 .filter(kit -> kit.name().equals(KitCompatibility.baseName(name)))
-                .forEach(kit -> new PushLint(ark()).check(kit.name(), Path.of(kit.source())));
+                .forEach(kit -> new PushLint(ark(), force).check(kit.name(), Path.of(kit.source())));
         return submitter()
                 .push(
                         new PushKit(

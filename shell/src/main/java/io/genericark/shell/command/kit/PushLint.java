@@ -11,9 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Runs lint on the files of a kit before it is pushed. The node itself refuses a kit that does not load. */
-record PushLint(Ark ark) {
+record PushLint(Ark ark, boolean isForced) {
 
-    /** Prints what lint suspects, and refuses only a kit that is certain to fail. */
+    /** Prints what lint suspects, and refuses only a kit with a line that must fail if it is reached. */
     void check(String kit, Path source) {
         if (!Files.isReadable(source)) {
             if (!Files.notExists(source)) {
@@ -25,9 +25,10 @@ record PushLint(Ark ark) {
         Lint.ofFiles(source, types).stream()
                 .filter(finding -> finding.severity() != Severity.INFO)
                 .forEach(this::print);
-        if (Lint.isCertainToFail(source, types)) {
+        if (!isForced && Lint.isCertainToFail(source, types)) {
             throw Exit.REFUSED.failure(
-                    "nothing was pushed, because kit {} uses a name that ctx does not have. Next: fix it, and push again",
+                    "nothing was pushed, because kit {} uses a name that ctx does not have. Next: fix it, or if that line never runs: ark kit push {} --force",
+                    kit,
                     kit);
         }
     }

@@ -4,8 +4,9 @@ kit = {
     "type": "daemon",  # "managed" for a unit, container or mount; "external" for a route or record
     "summary": "keeps one program running",
     "version": "0.1.0",
-    # "python": "system",  # for open(), socket, subprocess and installed packages
+    # "python": "system",  # needed for urllib, socket, subprocess, files (open, pathlib) and installed packages
     "parameters": {
+        # The types are text, integer, flag, duration and list.
         "program": {"type": "text", "default": "/bin/sleep", "help": "absolute path of the program"},
         "arguments": {"type": "list", "default": "infinity", "help": "its arguments, separated by commas"},
     },
@@ -16,6 +17,6 @@ def restore(ctx):
     ctx.spawn([ctx.param("program"), *ctx.param("arguments")])
 
 
-# ark notices a crash by itself. To notice a hang too, send the service a request:
+# ark notices a crash by itself. To notice a hang too, send the service a request, and return True or False:
 # def quick_check(ctx):
-#     return ctx.http("http://127.0.0.1:8080/health").ok
+#     return ctx.http("http://127.0.0.1:8080/health").ok  # it also has status and body
