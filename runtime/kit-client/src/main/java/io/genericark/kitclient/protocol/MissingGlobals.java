@@ -21,7 +21,9 @@ public final class MissingGlobals {
             entry(
                     "require",
                     "import, for files in the scripts directory, and the functions of ctx, such as ctx.exec, for everything else"),
-            entry("process", "ctx.parameters for settings, ctx.exec for programs, and throw to fail"),
+            entry(
+                    "process",
+                    "ctx.parameters for settings, ctx.exec for programs (env only adds variables), and throw to fail"),
             entry(
                     "Java",
                     "ctx.exec(['program', 'argument']) and the other functions of ctx, or write the kit as a jar"),

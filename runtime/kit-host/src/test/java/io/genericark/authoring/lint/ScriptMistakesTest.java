@@ -40,10 +40,11 @@ class ScriptMistakesTest {
             js | const f = (ctx) => cxt.spawn(['x'])                     | 1 WARNING cxt is not defined. Next: write ctx
             py | def f(ctx):¶    time.sleep(1)                           | 2 WARNING time is not defined. Next: import or define it
             py | import json.decoder¶from math import (ceil,¶ pi)¶def f(d): return json.dumps(), ceil(), pi.x, d.y, len(f()) |
+            py | def f(now): return f'{now:%T.%f}'                       |
             py | from math import *¶ceil()                                  |
             js | class A { m(a = f()) { return /x/g.test(a) } }¶function f(process) { process.x; new A().¶m() } |
             js | globalThis.mine = () => 1; mine(); if (typeof Buffer === 'function') Buffer.from('') |
-            js | const env = { ...process.env }                          | 1 WARNING JavaScript kits have no process. Next: use ctx.parameters for settings, ctx.exec for programs, and throw to fail
+            js | const env = { ...process.env }                          | 1 WARNING JavaScript kits have no process. Next: use ctx.parameters for settings, ctx.exec for programs (env only adds variables), and throw to fail
             js | const id = `${crypto.randomUUID()}`                     | 1 WARNING JavaScript kits have no crypto. Next: use Math.random, or ctx.exec with a program such as openssl
             js | const net = require('net')                              | 1 WARNING JavaScript kits have no require. Next: use ctx.tcpConnect(address, port) instead of net
             py | def f(ctx):¶    r = ctx.http(u)¶    return r.status_code == 200¶def g(r): r.text | 3 WARNING the result of ctx.http has no status_code. Next: use its status

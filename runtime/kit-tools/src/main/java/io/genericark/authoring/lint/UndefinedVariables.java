@@ -37,7 +37,7 @@ final class UndefinedVariables {
             Pattern.compile("\\w*(?:Error|Exception|ExceptionGroup|Warning|\\dArray|ClampedArray)|__\\w+__");
 
     private static final Pattern NAME = Pattern.compile(
-            "(?<member>(?<!\\.)\\.\\s*+|#)?(?<![\\w$/\\\\])(?<name>[\\p{L}_$][\\w$]*+)",
+            "(?<member>(?<!\\.)\\.\\s*+|#)?(?<![\\w$/%\\\\])(?<name>[\\p{L}_$][\\w$]*+)",
             Pattern.UNICODE_CHARACTER_CLASS);
     private static final Pattern DECLARES =
             Pattern.compile("(?:\\b(?:function|def|class)\\b[ *]*|^\\s*(?:import|from) .*)$");
