@@ -61,7 +61,7 @@ public final class MissingGlobals {
     /** The name that an error message of JavaScript calls undefined. */
     public static Optional<String> undefinedIn(String message) {
         Matcher undefined = UNDEFINED.matcher(message);
-        return undefined.find() ? Optional.of(undefined.group(1)) : Optional.empty();
+        return undefined.find() ? Optional.of(String.valueOf(undefined.group(1))) : Optional.empty();
     }
 
     /**

@@ -127,6 +127,7 @@ class KitTemplateTest {
         var target = new TrialRun.Target("worker", "", Map.of("program", worker.toString()));
 
         try (var trial = TrialRun.open(place, "my-service", _ -> {})) {
+            var _ = trial.load();
             trial.killAtClose();
             var restored = trial.run(target, KitAction.RESTORE, trial.timeout(KitAction.RESTORE));
             assertThat(restored.outcome()).as(restored.reason()).isEqualTo(Outcome.OK);
