@@ -38,7 +38,8 @@ final class TimeToSave {
         fixture.inService();
         List<Long> processes = Failure.serviceProcesses(fixture);
         Map<Long, String> names = processes.stream().collect(Collectors.toMap(pid -> pid, TimeToSave::name));
-        boolean canSave = processes.stream().anyMatch(ProcessTable::catchesSigterm);
+        List<Long> savers =
+                processes.stream().filter(ProcessTable::catchesSigterm).toList();
         Duration timeout = fixture.timeout(KitAction.REMOVE);
 
         // The remove of a daemon has only half of the timeout.
@@ -74,8 +75,9 @@ final class TimeToSave {
                     early + " was slow to end, and got SIGKILL although most of remove's " + timeout.toSeconds()
                             + " s was left. A service that is still saving would lose data",
                     advice(fixture));
-        } else if (seen.killed().containsAll(seen.watched())) {
-            return killedAtOnce(fixture, canSave);
+        } else if (seen.killed().containsAll(seen.watched())
+                || (seen.asked().isEmpty() && savers.stream().anyMatch(seen.killed()::contains))) {
+            return killedAtOnce(fixture, !savers.isEmpty());
         } else if (seen.asked().isEmpty()) {
             throw new NotTried("the service has ended without a signal that could be delayed");
         } else if (removed.outcome() != Outcome.OK && fixture.type() == Type.MANAGED) {
