@@ -37,9 +37,7 @@ public record ActionResult(
         /** The remove of an undeclared kit has returned its failure instead of throwing it. */
         RETURNED_FAILURE,
         /** The remove has failed, and the kit-host has then seen the resource's processes end. */
-        PROCESSES_ENDED,
-        /** The recover has timed out while it waited for the end of the main processes, which are still there. */
-        SAME_PROCESSES
+        PROCESSES_ENDED
     }
 
     /** Whether a restore with the outcome NOT_STARTED has only given way to another node. */

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param streak the quickChecks since the last healthy one
  * @param attempts restores with an unknown outcome, and recoveries, since the resource was last stable
  * @param excusedNanos since when timeouts have not counted because the node stalled; {@link #NEVER} after a healthy check
- * @param waitedNanos how long a recover has waited in vain for the processes that a remove will find
  * @param tracking as of the kit-host's last answer
  */
 @RecordBuilder
@@ -30,22 +29,13 @@ public record LocalResource(
         int attempts,
         LastDeepCheck deep,
         long excusedNanos,
-        long waitedNanos,
         Tracking tracking)
         implements LocalResourceBuilder.With {
     /** Never checked, or not checked again. */
     public static final long NEVER = Long.MAX_VALUE;
 
     public static final LocalResource OUT = new LocalResource(
-            new LocalState.Out(""),
-            null,
-            Lease.NONE,
-            CheckStreak.NONE,
-            0,
-            LastDeepCheck.NONE,
-            NEVER,
-            0,
-            Tracking.UNKNOWN);
+            new LocalState.Out(""), null, Lease.NONE, CheckStreak.NONE, 0, LastDeepCheck.NONE, NEVER, Tracking.UNKNOWN);
 
     public static LocalResource out(String reason) {
         return OUT.with(new LocalState.Out(reason));
@@ -183,7 +173,6 @@ public record LocalResource(
                 .running(null)
                 .checkedNanos(now)
                 .streak(checks)
-                .waitedNanos(0)
                 .build();
     }
 
@@ -280,7 +269,7 @@ public record LocalResource(
     }
 
     public LocalResource blocked(long nextRemove, String why) {
-        return with(new LocalState.Blocked(nextRemove, why)).withWaitedNanos(0).attempted();
+        return with(new LocalState.Blocked(nextRemove, why)).attempted();
     }
 
     public LocalResource attempted() {

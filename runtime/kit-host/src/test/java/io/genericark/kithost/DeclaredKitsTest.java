@@ -292,7 +292,7 @@ class DeclaredKitsTest {
     }
 
     @Test
-    void aRecoverThatTimesOutOnTheOldProcessesSaysSoAndTheStopSendsNoSecondSignal() {
+    void aStopAfterARecoverThatHasTimedOutSendsNoSecondSignal() {
         daemon("./server &", "trap 'echo TERM >>signals' TERM; touch up; while :; do sleep 0.1; done");
         succeed(RESTORE);
 
@@ -300,7 +300,6 @@ class DeclaredKitsTest {
         removeWithin(3_000);
 
         assertThat(recovered.outcome()).isEqualTo(Outcome.TIMED_OUT);
-        assertThat(seen(recovered).detail()).isEqualTo(Detail.SAME_PROCESSES);
         assertThat(file("signals")).hasContent("TERM");
         assertThat(host.processesOf(kit)).isEmpty();
     }

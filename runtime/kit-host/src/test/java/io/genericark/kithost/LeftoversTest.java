@@ -8,13 +8,15 @@ import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Ownership;
+import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kitclient.protocol.ServiceFacts;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
@@ -45,6 +47,20 @@ class LeftoversTest {
             new Ownership(Optional.of("node-a"), Optional.empty(), Optional.empty(), Ownership.Cause.START),
             Optional.empty(),
             Optional.empty());
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final ClusterFacts WITH_QUICK_CHECKS = new ClusterFacts(
+            OWNED.ownership(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            CheckFacts.NONE,
+            Map.of(),
+            Optional.of(new ActionTimeouts(MINUTE, MINUTE, Duration.ofMillis(500), MINUTE)),
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            false,
+            ServiceFacts.NONE);
 
     @TempDir
     Path directory;
@@ -228,17 +244,25 @@ class LeftoversTest {
 
     /** The first recover waits for a frozen server that it has asked to stop. The second one waits for something else. */
     @ParameterizedTest
-    @CsvSource({"kill -STOP $(cat pid); sleep 0.3; kill $(cat pid), SAME_PROCESSES", "true, NONE"})
-    void aRecoverHasWaitedForAServerOnlyIfItHasAskedItToStop(String first, Observation.Detail detail) {
+    @CsvSource({"kill -STOP $(cat pid); sleep 0.3; kill $(cat pid), true", "true, false"})
+    void onlyAServerThatARecoverHasAskedToStopIsKilledEarlyAndTheRemoveGoesOn(String first, boolean isKilled) {
         new ScriptFiles(directory)
                 .executable("shop", "recover", first + "; sleep 600")
                 .executable("shop", "server", SAVING.formatted(""))
-                .restoring("shop", "./server & echo $! > pid; until [ -e up ]; do sleep 0.05; done");
-        host.run("shop", RESTORE, "web", "", OWNED);
+                .executable("shop", "restore", "./server & echo $! > pid; until [ -e up ]; do sleep 0.05; done")
+                .executable("shop", "remove", """
+                        kill $(cat pid)
+                        while grep -qs server /proc/$(cat pid)/cmdline; do sleep 0.1; done
+                        sleep 1; touch copied""");
+        host.run("shop", RESTORE, "web", "", WITH_QUICK_CHECKS);
+        host.run("shop", KitAction.RECOVER, "web", "", WITH_QUICK_CHECKS, 12_000);
 
-        var recovered = host.run("shop", KitAction.RECOVER, "web", "", OWNED, 5_000);
+        var removed = host.run("shop", REMOVE, "web", "", WITH_QUICK_CHECKS, 12_000);
 
-        assertThat(recovered.observation().orElseThrow().detail()).isEqualTo(detail);
+        assertThat(removed.outcome()).as(removed.reason()).isEqualTo(Outcome.OK);
+        assertThat(directory.resolve("scripts/shop/copied")).exists();
+        assertThat(removed.warning().contains("SIGKILL")).as(removed.warning()).isEqualTo(isKilled);
+        assertThat(Files.exists(directory.resolve("scripts/shop/saved"))).isNotEqualTo(isKilled);
     }
 
     @Test

@@ -74,7 +74,7 @@ public final class ActionOutcomes {
             case RECOVER ->
                 local.state() instanceof LocalState.In in
                         ? repaired(step, resource, local, in, result)
-                        : recovered(step, afterWait(step, local, result), result);
+                        : recovered(step, local, result);
         };
     }
 
@@ -183,13 +183,6 @@ public final class ActionOutcomes {
             case FAILED, NOT_STARTED, DRIFTED, UNKNOWN, UNANSWERED, INDETERMINATE, TIMED_OUT ->
                 local.stillDrifted(step.now, next, before.reason() + "; recover: " + result.reason());
         };
-    }
-
-    private static LocalResource afterWait(NodeStep step, LocalResource local, ActionResult result) {
-        var running = local.running();
-        return running != null && result.detail() == ActionResult.Detail.SAME_PROCESSES
-                ? local.withWaitedNanos(step.now - running.startedNanos() - running.stalledNanos())
-                : local;
     }
 
     private static LocalResource recovered(NodeStep step, LocalResource local, ActionResult result) {

@@ -23,7 +23,6 @@ import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.LocalRecovery;
 import io.genericark.core.resource.Monitoring;
-import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.resource.Tracking;
@@ -272,7 +271,7 @@ public final class ResourceReconciler {
 
     static void start(NodeStep step, Resource resource, Action action, Placement placement) {
         var id = ++step.lastActionId;
-        var timeoutMillis = timeoutMillis(resource.policy(), action, step.local(resource.tag()));
+        var timeoutMillis = resource.policy().timeoutMillis(action);
         step.locals.put(
                 resource.tag(),
                 step.local(resource.tag()).starting(id, action, step.now, step.now + timeoutMillis * 1_000_000));
@@ -287,14 +286,6 @@ public final class ResourceReconciler {
                 step.incarnation,
                 timeoutMillis,
                 resource.policy().releaseMillis(step.timing))));
-    }
-
-    /** A hang is waited for once. A remove that follows keeps the time of a check, for its other work. */
-    private static long timeoutMillis(Policy policy, Action action, LocalResource local) {
-        var whole = policy.timeoutMillis(action);
-        return action == Action.REMOVE
-                ? Math.max(whole - local.waitedNanos() / 1_000_000, Math.min(whole, policy.checkTimeoutMillis()))
-                : whole;
     }
 
     private static void report(NodeStep step, Hierarchy hierarchy, Placement placement) {

@@ -52,8 +52,7 @@ public record Observation(
         NONE,
         STOPPED,
         RETURNED_FAILURE,
-        PROCESSES_ENDED,
-        SAME_PROCESSES
+        PROCESSES_ENDED
     }
 
     /** The processes of the resource that carry its mark. */

@@ -92,7 +92,9 @@ final class ActionRun {
             resources.beforeChange(request);
         }
         context.declareRelease();
-        KitCall.Answer answer = context.stopCause().isEmpty() ? observed(catalogue) : whenThrown(null);
+        KitCall.Answer answer = context.stopCause().isEmpty()
+                ? resources.hung().during(context, () -> observed(catalogue))
+                : whenThrown(null);
         if (answer.outcome() == Outcome.OK || answer.outcome() == Outcome.HEALTHY) {
             resources.stoppedProcesses().warnAfter(context);
         }
@@ -142,11 +144,15 @@ final class ActionRun {
         } catch (InterruptedException e) {
             return whenThrown(e);
         }
-        boolean hasWaitedInVain = answer.outcome() == Outcome.TIMED_OUT
+        if (answer.outcome() == Outcome.TIMED_OUT
                 && !before.isEmpty()
                 && processes.main().containsAll(before)
-                && (last.hasWaitedForTheEnd() || processes.all().stream().anyMatch(ProcessTable::holdsStopSignal));
-        observation = result.observation().map(seen -> hasWaitedInVain ? seen.with(Detail.SAME_PROCESSES) : seen);
+                && (last.hasWaitedForTheEnd() || processes.all().stream().anyMatch(ProcessTable::holdsStopSignal))) {
+            resources.hung().note(request.tag(), processes.all(), context.elapsed());
+        } else if (answer.outcome().isInService()) {
+            resources.hung().forget(request.tag());
+        }
+        observation = result.observation();
         leftovers = result.leftovers();
         return answer(result.reply());
     }

@@ -31,6 +31,7 @@ final class TrackedResources implements UndeclaredResources.Kits {
     private final HostSettings settings;
     private final Catalogue catalogue;
     private final StoppedProcesses stoppedProcesses = new StoppedProcesses();
+    private final HungProcesses hung = new HungProcesses();
     private final UndeclaredResources undeclared;
     private final Map<String, DeclaredResource> declared = new ConcurrentHashMap<>();
     private final Set<String> stopping = ConcurrentHashMap.newKeySet();
@@ -44,6 +45,10 @@ final class TrackedResources implements UndeclaredResources.Kits {
 
     StoppedProcesses stoppedProcesses() {
         return stoppedProcesses;
+    }
+
+    HungProcesses hung() {
+        return hung;
     }
 
     /** The supervision of one action by one version of a kit that declares its type. */

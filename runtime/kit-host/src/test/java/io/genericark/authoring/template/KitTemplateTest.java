@@ -129,7 +129,6 @@ class KitTemplateTest {
         try (var trial = TrialRun.open(place, "my-service", _ -> {})) {
             var _ = trial.load();
             trial.killAtClose();
-            var _ = trial.load();
             var restored = trial.run(target, KitAction.RESTORE, trial.timeout(KitAction.RESTORE));
             assertThat(restored.outcome()).as(restored.reason()).isEqualTo(Outcome.OK);
             await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(directory.resolve("worker.up")));
