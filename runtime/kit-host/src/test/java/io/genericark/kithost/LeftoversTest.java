@@ -14,6 +14,7 @@ import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.MoveFacts;
 import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.ServiceFacts;
@@ -57,7 +58,7 @@ class LeftoversTest {
             Map.of(),
             Optional.of(new ActionTimeouts(MINUTE, MINUTE, Duration.ofMillis(500), MINUTE)),
             Optional.empty(),
-            false,
+            MoveFacts.NONE,
             Optional.empty(),
             false,
             ServiceFacts.NONE);

@@ -136,7 +136,7 @@ class ScriptTypesTest {
     /** A sample as its author would annotate it; what checks return stays open, as they may ask each other. */
     private static String typed(String sample) {
         return sample.replaceAll("([(,]\\s*)ctx(\\s*[,)])", "$1/** @type {ark.Context} */ ctx$2")
-                .replaceAll("(?m)^(export )?function (quickCheck|deepCheck)\\b", "/** @returns {any} */\n$0")
+                .replaceAll("(?m)^(export )?(function|const) (quickCheck|deepCheck)\\b", "/** @returns {any} */\n$0")
                 .replaceAll(
                         "(?m)^export (?:function|const) (plan|preflight)\\b",
                         "/** @type {NonNullable<ark.Module['$1']>} */\n$0")
