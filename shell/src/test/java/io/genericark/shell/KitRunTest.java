@@ -68,6 +68,23 @@ class KitRunTest {
     }
 
     @Test
+    void aStartThatSucceedsShowsNoCallStackOfAnEarlyCheck() throws IOException {
+        Files.writeString(dir.resolve("scripts/slow.js"), """
+                export const kit = { type: 'daemon' };
+                export const restore = (ctx) => ctx.spawn(['sleep', '600']);
+                export function quickCheck(ctx) {
+                  if (ctx.exec(['mkdir', '%s/asked']).ok) throw new Error('not yet');
+                  return true;
+                }
+                """.formatted(dir));
+
+        var started = ark("kit", "run", dir + "/scripts/slow.js", "restore", "--state", dir + "/state");
+        ark("kit", "run", dir + "/scripts/slow.js", "remove", "--state", dir + "/state");
+
+        assertThat(started.out()).contains("restore: OK").doesNotContain("at quickCheck");
+    }
+
+    @Test
     void aWatchRepeatsTheActionAfterEachSaveAndOutlastsABrokenOne() throws Exception {
         var helper = Files.writeString(dir.resolve("scripts/words.js"), "export const word = 'first';");
         Files.writeString(dir.resolve("scripts/api.js"), """

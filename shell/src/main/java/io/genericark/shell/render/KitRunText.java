@@ -34,7 +34,9 @@ public final class KitRunText {
         if (!ran.reason().isEmpty()) {
             text.append(" ".repeat(INDENT)).append(page.painted(tone, page.relay(ran.reason()), INDENT));
         }
-        ran.log().stream().filter(KitRunText::isOfCallStack).forEach(line -> text.append(line(line, page)));
+        if (tone != Tone.GOOD) { // a start repeats the check, whose first attempts may throw
+            ran.log().stream().filter(KitRunText::isOfCallStack).forEach(line -> text.append(line(line, page)));
+        }
         if (!ran.warning().isEmpty()) {
             text.append(" ".repeat(INDENT))
                     .append(page.painted(
