@@ -38,7 +38,7 @@ class ScenarioTest {
 
     @TestFactory
     List<DynamicTest> promises() throws IOException {
-        var only = Pattern.compile(System.getProperty("ark.scenario", ""));
+        var only = Pattern.compile(Objects.requireNonNullElse(System.getProperty("ark.scenario"), ""));
         return files().stream()
                 .filter(f -> only.matcher(String.valueOf(f.getFileName())).lookingAt())
                 .map(f -> DynamicTest.dynamicTest(promise(f), f.toUri(), () -> keepsItsPromise(f)))

@@ -35,7 +35,11 @@ class PushLintTest {
 
     @AfterEach
     void stop() throws IOException {
-        System.getProperties().compute(HOME, (_, _) -> homeBefore);
+        if (homeBefore == null) {
+            System.clearProperty(HOME);
+        } else {
+            System.setProperty(HOME, homeBefore);
+        }
         cluster.close();
     }
 

@@ -45,8 +45,14 @@ class JdkHttpTest {
 
     private final List<Integer> callers = new CopyOnWriteArrayList<>();
     private final JdkHttp http = client(Map.of());
+
+    @SuppressWarnings("NullAway.Init") // made by start
     private HttpServer server;
+
+    @SuppressWarnings("NullAway.Init") // made by start
     private ZonalEndpoint first;
+
+    @SuppressWarnings("NullAway.Init") // made by start
     private ZonalEndpoint second;
 
     private JdkHttp client(Map<String, String> variables) {
@@ -140,7 +146,8 @@ class JdkHttpTest {
     @Test
     void withoutAnyAddressTheRequestFails() throws Exception {
         start(HttpServer.create(HERE, 0));
-        var refusing = new Addresses(_ -> List.of(HERE.getAddress(), InetAddress.ofLiteral("127.0.0.5")));
+        var refusing = new Addresses(
+                _ -> List.of(Objects.requireNonNull(HERE.getAddress()), InetAddress.ofLiteral("127.0.0.5")));
 
         assertThatThrownBy(() -> refusing.choose("localhost", first.port(), AMPLE))
                 .isInstanceOf(ConnectException.class);
@@ -217,7 +224,8 @@ class JdkHttpTest {
                 heads.add(head.toString().lines().toList());
                 caller.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(UTF_8));
                 var called = new Socket(
-                        server.getAddress().getAddress(), server.getAddress().getPort());
+                        Objects.requireNonNull(server.getAddress().getAddress()),
+                        server.getAddress().getPort());
                 Thread.startVirtualThread(() -> pump(caller, called));
                 Thread.startVirtualThread(() -> pump(called, caller));
             }

@@ -20,7 +20,7 @@ final class Pages {
             .filter(line -> line.startsWith("## ") && !line.endsWith("(not released)"))
             .findFirst()
             .orElseThrow()
-            .split(" ")[1];
+            .split(" ", 3)[1];
 
     private Pages() {}
 

@@ -53,7 +53,7 @@ final class AwsNodes implements AutoCloseable {
                     sim.imds(instance(node.id()).id()).endpoint().toString()));
             for (var kit : kits) {
                 var jar = TestNode.kitJar(kit);
-                Files.copy(jar, node.home().resolve("plugins").resolve(jar.getFileName()));
+                Files.copy(jar, node.home().resolve("plugins").resolve(Objects.requireNonNull(jar.getFileName())));
             }
         }
         cluster.heal();

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,7 +63,8 @@ class ZoneLossIT {
         aws = new AwsNodes(root);
         cluster = aws.cluster;
         var sim = new InetSocketAddress(
-                aws.sim.endpoint().getHost(), aws.sim.endpoint().getPort());
+                Objects.requireNonNull(aws.sim.endpoint().getHost()),
+                aws.sim.endpoint().getPort());
         first = new ZonalEndpoint("127.0.0.2", 0, sim);
         second = new ZonalEndpoint("127.0.0.3", first.port(), sim);
         Files.writeString(root.resolve("hosts"), "127.0.0.1 localhost\n127.0.0.2 aws.test\n127.0.0.3 aws.test\n");

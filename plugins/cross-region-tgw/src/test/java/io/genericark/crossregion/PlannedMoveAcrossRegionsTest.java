@@ -13,6 +13,7 @@ import io.genericark.awssim.world.SimSubnet;
 import io.genericark.crossregion.SampleNet.Corner;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +37,8 @@ final class PlannedMoveAcrossRegionsTest extends KitOnSampleNet {
 
         KitException refusal = refusal(net.b);
 
-        assertThat(refusal).isNotNull();
-        assertThat(refusal.what()).contains("would cut off", net.a.subnet().id().value());
+        assertThat(Objects.requireNonNull(refusal).what())
+                .contains("would cut off", net.a.subnet().id().value());
         assertThat(refusal.why()).contains(table, "lacks ec2:ReplaceRoute");
         assertThat(refusal.next()).contains(net.a.region().name() + ":123456789012:route-table/" + table);
     }

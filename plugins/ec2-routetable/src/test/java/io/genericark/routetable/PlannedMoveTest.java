@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -66,8 +67,7 @@ final class PlannedMoveTest {
 
         KitException refusal = refusal();
 
-        assertThat(refusal).isNotNull();
-        assertThat(refusal.what())
+        assertThat(Objects.requireNonNull(refusal).what())
                 .contains("would cut off", subnets.getLast().id().value());
         assertThat(refusal.why()).contains(denied, "lacks ec2:ReplaceRoute");
         assertThat(refusal.next())

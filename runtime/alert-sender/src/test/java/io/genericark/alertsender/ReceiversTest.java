@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -356,7 +357,10 @@ class ReceiversTest {
                             "type = snmp, confirmed = yes, host = \"snmp.invalid:" + silent.getLocalPort() + "\"")
                     .withSecrets(directory, new Masking());
 
-            new SnmpReceiver(settings, _ -> List.of(silent.getLocalAddress(), InetAddress.getLoopbackAddress()))
+            new SnmpReceiver(
+                            settings,
+                            _ -> List.of(
+                                    Objects.requireNonNull(silent.getLocalAddress()), InetAddress.getLoopbackAddress()))
                     .send(MOVED, Language.ENGLISH);
 
             assertThat(confirmed).isTrue();
@@ -374,7 +378,7 @@ class ReceiversTest {
                 var settings = destination("type = mail, to = x, server = \"mail.invalid:" + live.getPort() + "\"")
                         .withSecrets(directory, new Masking());
 
-                new MailReceiver(settings, _ -> List.of(dead.address(), live.getAddress()))
+                new MailReceiver(settings, _ -> List.of(dead.address(), Objects.requireNonNull(live.getAddress())))
                         .send(MOVED, Language.ENGLISH);
             }
             assertThat(server.mails).hasSize(1);

@@ -119,7 +119,7 @@ final class WriteTrials {
         }
 
         long missingTokens() {
-            return Math.min(writes, BURST) - Math.max(0, BURST - sent);
+            return (long) Math.min(writes, BURST) - Math.max(0, BURST - sent);
         }
 
         @Override

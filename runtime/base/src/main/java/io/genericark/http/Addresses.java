@@ -110,7 +110,7 @@ public final class Addresses {
         }
         var winner = new Choice(race(addresses, port, connectTimeout));
         // requests that begin together share one choice, and with it their connections
-        return Optional.of(choices.merge(server, winner, (known, _) -> {
+        return Optional.ofNullable(choices.merge(server, winner, (known, _) -> {
             if (known.hasFailed || !known.address.equals(winner.address)) {
                 return winner;
             }

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -100,7 +101,7 @@ public final class JdkHttp implements Http {
         for (var i = 1; connection.getHeaderField(i) != null; i++) {
             headers.putIfAbsent(
                     String.valueOf(connection.getHeaderFieldKey(i)).toLowerCase(Locale.ROOT),
-                    connection.getHeaderField(i));
+                    Objects.requireNonNull(connection.getHeaderField(i)));
         }
         try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST
                 ? connection.getInputStream()

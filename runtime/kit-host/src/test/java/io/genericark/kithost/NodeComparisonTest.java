@@ -32,6 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 class NodeComparisonTest {
     private static final String NEXT = "=== next program\n";
+
+    @SuppressWarnings("InlineFormatString") // the programs' surroundings read better on their own
     private static final String SHARED = """
             const base = '%s', other = '%s', closed = 'http://127.0.0.1:%d/';
             const sleep = (millis) => new Promise((resolve) => setTimeout(resolve, millis));

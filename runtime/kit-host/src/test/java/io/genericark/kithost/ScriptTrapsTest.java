@@ -16,6 +16,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Objects;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
@@ -37,6 +38,8 @@ class ScriptTrapsTest {
     private WebServer plain;
     private WebServer secure;
     private DatagramSocket frozenNameServer;
+
+    @SuppressWarnings("NullAway.Init") // made by selfSigned
     private Path certificate;
 
     @BeforeAll
@@ -57,7 +60,7 @@ class ScriptTrapsTest {
     private SSLContext selfSigned(Path directory) throws IOException, InterruptedException, GeneralSecurityException {
         Path file = directory.resolve("server.p12");
         Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
+                        Path.of(Objects.requireNonNull(System.getProperty("java.home")), "bin", "keytool")
                                 .toString(),
                         "-genkeypair",
                         "-alias",
@@ -80,7 +83,8 @@ class ScriptTrapsTest {
                 directory.resolve("server.pem"),
                 "-----BEGIN CERTIFICATE-----\n"
                         + Base64.getMimeEncoder()
-                                .encodeToString(keys.getCertificate("server").getEncoded())
+                                .encodeToString(Objects.requireNonNull(keys.getCertificate("server"))
+                                        .getEncoded())
                         + "\n-----END CERTIFICATE-----\n");
         KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         managers.init(keys, PASSWORD.toCharArray());

@@ -7,7 +7,7 @@ import io.genericark.api.ParameterSpec.Bounds;
 import io.genericark.api.ParameterType;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +73,7 @@ public final class KitPage {
     }
 
     private static String type(KitInfo kit) {
-        return switch (Type.declaredBy(kit.abilities())) {
+        return switch (ServiceType.declaredBy(kit.abilities())) {
             case UNDECLARED -> "";
             case DAEMON -> "Its type is `daemon`: ark supervises the processes that `restore` leaves.\n\n";
             case MANAGED -> "Its type is `managed`: something else on the node keeps the service.\n\n";

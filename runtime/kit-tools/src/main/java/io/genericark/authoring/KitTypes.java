@@ -55,7 +55,7 @@ public record KitTypes(Path directory) {
                     .skip(1)
                     .takeWhile(line -> line.isBlank() || line.startsWith("    "))
                     .flatMap(line -> MEMBER.matcher(line).results())
-                    .forEach(member -> names.add(member.group(1)));
+                    .forEach(member -> names.add(Objects.requireNonNull(member.group(1))));
         }
         return names;
     }

@@ -7,6 +7,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** One address of an endpoint: a relay on loopback to a server, which can fall silent like a lost zone. Thread-safe. */
@@ -28,7 +29,7 @@ public final class ZonalEndpoint implements AutoCloseable {
     }
 
     public InetAddress address() {
-        return listener.getInetAddress();
+        return Objects.requireNonNull(listener.getInetAddress());
     }
 
     public int port() {
@@ -44,7 +45,7 @@ public final class ZonalEndpoint implements AutoCloseable {
             while (true) {
                 var filler = new Socket();
                 sockets.add(filler);
-                filler.connect(listener.getLocalSocketAddress(), SILENCE_MILLIS);
+                filler.connect(Objects.requireNonNull(listener.getLocalSocketAddress()), SILENCE_MILLIS);
             }
         } catch (SocketTimeoutException full) {
             // the address is silent now
@@ -59,7 +60,7 @@ public final class ZonalEndpoint implements AutoCloseable {
                 if (isLost) {
                     return;
                 }
-                var called = new Socket(server.getAddress(), server.getPort());
+                var called = new Socket(Objects.requireNonNull(server.getAddress()), server.getPort());
                 sockets.add(called);
                 caller.setTcpNoDelay(true);
                 called.setTcpNoDelay(true);

@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,8 +71,10 @@ public final class MissingGlobals {
      * @param line the code that uses it, which tells the module of a {@code require}
      */
     public static Optional<String> insteadOf(String name, String line) {
-        List<String> required =
-                REQUIRED.matcher(line).results().map(call -> call.group(1)).toList();
+        List<String> required = REQUIRED.matcher(line)
+                .results()
+                .map(call -> Objects.requireNonNull(call.group(1)))
+                .toList();
         return insteadOfModules(name.equals("require") ? required : List.of())
                 .or(() -> Optional.ofNullable(SUBSTITUTES.get(name)));
     }

@@ -16,13 +16,13 @@ public record Observation(
         Check check,
         Answer whenStopped,
         boolean hasNothingToRelease,
-        Type type,
+        ServiceType type,
         boolean lacksOwnHome,
         Detail detail) {
 
     /** Of a kit that declares neither its type nor that it has nothing to release. */
     public Observation(Processes processes, boolean hasReleaseSteps, Check check, Answer whenStopped) {
-        this(processes, hasReleaseSteps, check, whenStopped, false, Type.UNDECLARED, false, Detail.NONE);
+        this(processes, hasReleaseSteps, check, whenStopped, false, ServiceType.UNDECLARED, false, Detail.NONE);
     }
 
     public Observation with(Detail next) {
@@ -31,13 +31,13 @@ public record Observation(
     }
 
     /** What the kit says that it runs. */
-    public enum Type {
+    public enum ServiceType {
         UNDECLARED,
         DAEMON,
         MANAGED,
         EXTERNAL;
 
-        public static Type declaredBy(Set<Ability> abilities) {
+        public static ServiceType declaredBy(Set<Ability> abilities) {
             if (abilities.contains(Ability.DAEMON)) {
                 return DAEMON;
             } else if (abilities.contains(Ability.MANAGED)) {
@@ -85,7 +85,7 @@ public record Observation(
             } else if (!hasCheck) {
                 return NONE;
             }
-            return switch (Type.declaredBy(abilities)) {
+            return switch (ServiceType.declaredBy(abilities)) {
                 case DAEMON, MANAGED -> DECLARED_ON;
                 case EXTERNAL -> DECLARED_OFF;
                 case UNDECLARED -> UNDECLARED;

@@ -2,6 +2,7 @@ package io.genericark.kitclient.scripts;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -46,7 +47,9 @@ record Imports(List<Imported> modules, boolean isComputed) {
         for (Matcher statement = PYTHON_IMPORT.matcher(code); statement.find(); ) {
             String from = statement.group(1) == null ? "" : statement.group(1).replace(" ", "");
             String prefix = from.isEmpty() || from.endsWith(".") ? from : from + ".";
-            for (String item : statement.group(2).replaceAll("[()]", "").split(",", -1)) {
+            for (String item : Objects.requireNonNull(statement.group(2))
+                    .replaceAll("[()]", "")
+                    .split(",", -1)) {
                 String name = item.strip().split("\\s", -1)[0];
                 if (!name.isEmpty()) {
                     modules.add(new Imported(prefix + name, statement.start()));

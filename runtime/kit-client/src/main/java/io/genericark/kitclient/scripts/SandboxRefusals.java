@@ -113,7 +113,8 @@ public final class SandboxRefusals {
                 if (call.find()
                         && !(lack.equals(LACKS.getFirst())
                                 && ownFile.matcher(lines.get(i)).find())) {
-                    uses.add(new Use(source.file(), i + 1, call.group(), lack.of(), lack.instead()));
+                    uses.add(new Use(
+                            source.file(), i + 1, Objects.requireNonNull(call.group()), lack.of(), lack.instead()));
                 }
             }
         }
@@ -140,7 +141,11 @@ public final class SandboxRefusals {
                 Matcher name = names.matcher(module.name());
                 if (name.lookingAt()) {
                     return Optional.of(new Use(
-                            source.file(), source.line(module.position()), name.group(), lack.of(), lack.instead()));
+                            source.file(),
+                            source.line(module.position()),
+                            Objects.requireNonNull(name.group()),
+                            lack.of(),
+                            lack.instead()));
                 }
             }
         }

@@ -2,6 +2,7 @@ package io.genericark.kitclient.scripts;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -76,7 +77,7 @@ public final class TestedGlobals {
                 + (CLASS.matcher(code).find() ? "" : "|this")
                 + ALIAS.matcher(code)
                         .results()
-                        .map(alias -> "|" + Pattern.quote(alias.group(1)))
+                        .map(alias -> "|" + Pattern.quote(Objects.requireNonNull(alias.group(1))))
                         .collect(Collectors.joining());
     }
 }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -67,8 +68,8 @@ record FetchRequest(String method, String url, URI uri, Map<String, String> head
         if (becomesGet) {
             kept.keySet().removeAll(OF_THE_BODY);
         }
-        if (!uri.getScheme().equalsIgnoreCase(target.getScheme())
-                || !uri.getRawAuthority().equalsIgnoreCase(target.getRawAuthority())) {
+        if (!Objects.requireNonNull(uri.getScheme()).equalsIgnoreCase(target.getScheme())
+                || !Objects.requireNonNull(uri.getRawAuthority()).equalsIgnoreCase(target.getRawAuthority())) {
             kept.keySet().removeAll(CREDENTIALS);
         }
         return new FetchRequest(becomesGet ? "GET" : method, location, target, kept, becomesGet ? "" : body);

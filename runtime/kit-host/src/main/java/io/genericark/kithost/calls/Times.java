@@ -2,6 +2,7 @@ package io.genericark.kithost.calls;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -46,7 +47,7 @@ final class Times {
             case "m" -> Duration.ofMinutes(1);
             default -> Duration.ofHours(1);
         };
-        return new BigDecimal(text.group(1))
+        return new BigDecimal(Objects.requireNonNull(text.group(1)))
                 .multiply(BigDecimal.valueOf(unit.toMillis()))
                 .longValue();
     }

@@ -10,7 +10,7 @@ import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Observation.Detail;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.Accounts;
 import io.genericark.kithost.calls.HostContext;
@@ -180,14 +180,20 @@ final class ActionRun {
         }
     }
 
+    private KitCall.Answer prepareAndAct(RecoveryKit kit) {
+        Optional<KitCall.Answer> refusal = prepare(kit);
+        return refusal.isPresent() ? refusal.get() : act(kit, request.action());
+    }
+
     private KitCall.Answer call(RecoveryKit kit) {
         if (!Supervision.covers(request)) {
-            return prepare(kit).orElseGet(() -> act(kit, request.action()));
+            return prepareAndAct(kit);
         }
         try {
             Declaration declaration = Declaration.of(kit);
-            Supervision chosen =
-                    declaration.type() == Type.UNDECLARED ? undeclared() : resources.declared(request, declaration);
+            Supervision chosen = declaration.type() == ServiceType.UNDECLARED
+                    ? undeclared()
+                    : resources.declared(request, declaration);
             supervision = chosen;
             context.superviseBy(chosen);
             Optional<KitCall.Answer> refusal = prepare(kit);
@@ -306,8 +312,7 @@ final class ActionRun {
         Thread running = Thread.ofPlatform()
                 .name(Thread.currentThread().getName() + "." + request.action().word())
                 .daemon()
-                .unstarted(() -> answer.set(MaskedAnswer.of(
-                        prepare(kit).orElseGet(() -> act(kit, request.action())), context.masking())));
+                .unstarted(() -> answer.set(MaskedAnswer.of(prepareAndAct(kit), context.masking())));
         thread = running;
         running.start();
         try {

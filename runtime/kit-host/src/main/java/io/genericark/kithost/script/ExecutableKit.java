@@ -16,7 +16,7 @@ import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.child.ActionProcesses;
 import io.genericark.kithost.child.ChildResult;
@@ -279,7 +279,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
             return true;
         } else if (isDeclared()) {
             return declaration().has(KitAction.REMOVE)
-                    && (declaration().type() == Type.MANAGED || releaseStep == ReleaseStep.REMOVE);
+                    && (declaration().type() == ServiceType.MANAGED || releaseStep == ReleaseStep.REMOVE);
         }
         return hasStatus(verbs)
                 ? releaseStep != ReleaseStep.NONE && !Platform.isWindows()
@@ -450,7 +450,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
             return Health.unknown(
                     describe(action, result) + ", but the service's processes run. " + adviceOnExitCode3());
         }
-        if (declaration().type() == Type.MANAGED && result.exitCode() == STOPPED) {
+        if (declaration().type() == ServiceType.MANAGED && result.exitCode() == STOPPED) {
             return Health.stopped(describe(action, result));
         } else if (NOT_RUNNING.contains(result.exitCode())) {
             foundNoService(ctx);

@@ -17,7 +17,7 @@ import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Warmable;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kithost.calls.HasNeeds;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.HostFunctions;
@@ -218,7 +218,7 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
                 foundNoService(ctx);
             }
             Health health = ReturnedValues.health(value, host.history());
-            return declaration().type() == Type.MANAGED
+            return declaration().type() == ServiceType.MANAGED
                             && health instanceof Health.Failed(String reason)
                             && ReturnedValues.hasExitCode(value, STOPPED)
                     ? Health.stopped(reason)

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -230,7 +231,7 @@ final class JavaScriptFile implements ScriptFile {
                             + MissingGlobals.insteadOfModules(PACKAGE_IMPORT
                                             .matcher(text)
                                             .results()
-                                            .map(each -> each.group(1))
+                                            .map(each -> Objects.requireNonNull(each.group(1)))
                                             .toList())
                                     .orElse(
                                             "ctx.exec(['program', 'argument']), ctx.readFile, ctx.http and the other functions of ctx;"

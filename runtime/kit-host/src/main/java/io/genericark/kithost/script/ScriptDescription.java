@@ -11,7 +11,7 @@ import io.genericark.api.KitDescriptor;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kithost.calls.Needs;
 import io.genericark.kithost.supervision.Declaration;
 import java.time.Duration;
@@ -217,18 +217,18 @@ final class ScriptDescription {
      * @throws IllegalArgumentException when a value is unknown, or does not fit the type
      */
     static Declaration declaration(Config config, Predicate<KitAction> has) {
-        Type type = serviceType(config);
+        ServiceType type = serviceType(config);
         for (String key : List.of("stopSignal", "user")) {
-            if (type != Type.DAEMON && config.hasPath(key)) {
+            if (type != ServiceType.DAEMON && config.hasPath(key)) {
                 throw new IllegalArgumentException(
                         where(config) + key + " is for daemons; declare type = daemon, or delete it");
             }
         }
-        if (type == Type.MANAGED && releaseStep(config) == ReleaseStep.NONE) {
+        if (type == ServiceType.MANAGED && releaseStep(config) == ReleaseStep.NONE) {
             throw new IllegalArgumentException(
                     where(config)
                             + "type = managed needs a release step; if nothing on the node has to end, declare type = external");
-        } else if (type == Type.DAEMON && has.test(KitAction.FOLLOW)) {
+        } else if (type == ServiceType.DAEMON && has.test(KitAction.FOLLOW)) {
             throw new IllegalArgumentException(
                     where(config)
                             + "ark would stop the standby of a daemon before its restore; a kit that replicates needs type = managed");
@@ -241,14 +241,14 @@ final class ScriptDescription {
     }
 
     /** @throws IllegalArgumentException when the value is unknown */
-    static Type serviceType(Config config) {
+    static ServiceType serviceType(Config config) {
         if (!config.hasPath("type")) {
-            return Type.UNDECLARED;
+            return ServiceType.UNDECLARED;
         }
         return switch (String.valueOf(config.getAnyRef("type"))) {
-            case "daemon" -> Type.DAEMON;
-            case "managed" -> Type.MANAGED;
-            case "external" -> Type.EXTERNAL;
+            case "daemon" -> ServiceType.DAEMON;
+            case "managed" -> ServiceType.MANAGED;
+            case "external" -> ServiceType.EXTERNAL;
             case String other ->
                 throw new IllegalArgumentException(where(config) + "type '" + other
                         + "' is unknown; use daemon if restore starts the service's processes, managed if another program"

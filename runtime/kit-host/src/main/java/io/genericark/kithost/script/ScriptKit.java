@@ -16,7 +16,7 @@ import io.genericark.api.RecoveryKit;
 import io.genericark.api.Replicable;
 import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.LocalCheck;
 import io.genericark.kithost.child.ActionProcesses;
@@ -118,7 +118,7 @@ abstract class ScriptKit
     }
 
     final boolean isDeclared() {
-        return declaration.type() != Type.UNDECLARED;
+        return declaration.type() != ServiceType.UNDECLARED;
     }
 
     /** Notes a sign that the service of an undeclared kit is stopped, and not just sick. A declared kit says that itself. */
@@ -136,8 +136,8 @@ abstract class ScriptKit
      *
      * @throws IllegalArgumentException when it lacks an action that its type needs, unless it only shuts nodes down or checks them
      */
-    static Set<Ability> abilities(Type type, Predicate<KitAction> has) {
-        boolean needsRemove = type == Type.UNDECLARED || type == Type.MANAGED;
+    static Set<Ability> abilities(ServiceType type, Predicate<KitAction> has) {
+        boolean needsRemove = type == ServiceType.UNDECLARED || type == ServiceType.MANAGED;
         List<String> missing = List.of(KitAction.RESTORE, KitAction.REMOVE).stream()
                 .filter(action -> needsRemove || action == KitAction.RESTORE)
                 .filter(has.negate())

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,11 +66,14 @@ final class ScriptWarnings {
 
     private static Optional<String> refusedUses(LoadedScript entry) {
         try {
-            List<String> uses = SandboxRefusals.of(
-                            entry.copy().resolve(Path.of(entry.source()).getFileName()))
-                    .stream()
-                    .map(use -> use.name() + " (" + entry.copy().relativize(use.file()) + ":" + use.line() + ")")
-                    .toList();
+            List<String> uses =
+                    SandboxRefusals.of(entry.copy()
+                                    .resolve(Objects.requireNonNull(
+                                            Path.of(entry.source()).getFileName())))
+                            .stream()
+                            .map(use ->
+                                    use.name() + " (" + entry.copy().relativize(use.file()) + ":" + use.line() + ")")
+                            .toList();
             String more = uses.size() > NAMED_USES
                     ? " and " + (uses.size() - NAMED_USES) + " more that ark kit lint names"
                     : "";

@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.text.SourceCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -75,8 +75,8 @@ record Verbs(
         }
     }
 
-    private static List<String> declared(ConfigValue value, Type type) {
-        int needed = type == Type.DAEMON || type == Type.EXTERNAL ? 1 : 2;
+    private static List<String> declared(ConfigValue value, ServiceType type) {
+        int needed = type == ServiceType.DAEMON || type == ServiceType.EXTERNAL ? 1 : 2;
         Object said = value.unwrapped();
         for (List<String> all : List.of(ARK, INIT)) {
             if (said.equals(declaration(all))) {

@@ -5,7 +5,7 @@ import io.genericark.api.DaemonKit.StopSignal;
 import io.genericark.api.KitContext;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param user as whom its programs run
  * @param actions those of {@link #OPTIONAL} that it has itself
  */
-public record Declaration(Type type, StopSignal stopSignal, Optional<String> user, Set<KitAction> actions) {
+public record Declaration(ServiceType type, StopSignal stopSignal, Optional<String> user, Set<KitAction> actions) {
     /** The actions that ark can do for a kit. */
     public static final Set<KitAction> OPTIONAL = Set.of(KitAction.REMOVE, KitAction.QUICK_CHECK, KitAction.RECOVER);
 
@@ -31,13 +31,14 @@ public record Declaration(Type type, StopSignal stopSignal, Optional<String> use
             case Source script -> script.declaration();
             case DaemonKit daemon ->
                 new Declaration(
-                        Type.DAEMON,
+                        ServiceType.DAEMON,
                         daemon.stopSignal(),
                         daemon.user(),
                         OPTIONAL.stream()
                                 .filter(action -> overrides(daemon, action))
                                 .collect(Collectors.toUnmodifiableSet()));
-            default -> new Declaration(Type.declaredBy(kit.abilities()), StopSignal.TERM, Optional.empty(), OPTIONAL);
+            default ->
+                new Declaration(ServiceType.declaredBy(kit.abilities()), StopSignal.TERM, Optional.empty(), OPTIONAL);
         };
     }
 
@@ -53,7 +54,8 @@ public record Declaration(Type type, StopSignal stopSignal, Optional<String> use
     public List<KitAction> leftToArk() {
         return OPTIONAL.stream()
                 .filter(action -> !has(action))
-                .filter(action -> type == Type.DAEMON || (type == Type.EXTERNAL && action == KitAction.REMOVE))
+                .filter(action ->
+                        type == ServiceType.DAEMON || (type == ServiceType.EXTERNAL && action == KitAction.REMOVE))
                 .sorted()
                 .toList();
     }

@@ -2,7 +2,7 @@ package io.genericark.kithost.supervision;
 
 import io.genericark.api.DaemonKit.StopSignal;
 import io.genericark.kitclient.protocol.HostSettings;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.release.ReleaseFiles;
@@ -28,7 +28,7 @@ public final class DeclaredResource {
 
     /** The supervision of one action. */
     public Supervision supervision(Declaration declaration) {
-        return declaration.type() == Type.DAEMON
+        return declaration.type() == ServiceType.DAEMON
                 ? new DaemonSupervision(this, declaration)
                 : new DelegatingSupervision(this, declaration);
     }

@@ -5,7 +5,7 @@ import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Observation.Check;
 import io.genericark.kitclient.protocol.Observation.Processes;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.supervision.ProcessStop.Asked;
 import java.time.Duration;
@@ -83,7 +83,7 @@ abstract class DeclaredSupervision implements Supervision {
                         ? Check.REPLICATED
                         : Check.declaredBy(calls.kit().abilities()),
                 Observation.Answer.NOT_ASKED,
-                declaration.type() == Type.EXTERNAL,
+                declaration.type() == ServiceType.EXTERNAL,
                 declaration.type(),
                 false,
                 Observation.Detail.NONE);

@@ -2,7 +2,7 @@ package io.genericark.kithost.supervision;
 
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.Processes;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.supervision.ProcessStop.Asked;
 import io.genericark.process.Boottime;
@@ -28,13 +28,13 @@ final class DelegatingSupervision extends DeclaredSupervision {
         Reply reply = calls.call(action);
         if (!reply.isOk() || action != KitAction.RESTORE) {
             return reply;
-        } else if (declaration.type() == Type.MANAGED && !resource.hasReleaseSteps(calls.context())) {
+        } else if (declaration.type() == ServiceType.MANAGED && !resource.hasReleaseSteps(calls.context())) {
             return contradicted(
                     calls,
                     "restore has registered no release step",
                     "call ctx.letGo with the stop command at the beginning of restore. If the kit starts the service's"
                             + " processes itself, declare type = daemon; if nothing on the node has to end, type = external");
-        } else if (declaration.type() == Type.EXTERNAL && hasLastingProcess(calls)) {
+        } else if (declaration.type() == ServiceType.EXTERNAL && hasLastingProcess(calls)) {
             return contradicted(
                     calls,
                     "restore has left "

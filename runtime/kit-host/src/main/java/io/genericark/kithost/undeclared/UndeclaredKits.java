@@ -5,7 +5,7 @@ import io.genericark.kitclient.protocol.FileWarning;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kithost.jar.IamPolicy;
 import io.genericark.text.SourceCode;
 import java.io.IOException;
@@ -82,7 +82,8 @@ public final class UndeclaredKits {
 
     /** Lets {@code ark doctor} name the cause on the first node that is upgraded, before any start fails. */
     public static Optional<FileWarning> warningAboutHome(KitInfo script) {
-        return Type.declaredBy(script.abilities()) == Type.UNDECLARED && leavesHomeAlone(Path.of(script.source()))
+        return ServiceType.declaredBy(script.abilities()) == ServiceType.UNDECLARED
+                        && leavesHomeAlone(Path.of(script.source()))
                 ? Optional.of(new FileWarning(
                         script.source(),
                         "runs a program as another user, but with the HOME of ark's user, where it may not find its files."

@@ -206,7 +206,7 @@ public final class UndeclaredSupervision implements Supervision {
                 found.check(),
                 found.whenStopped(),
                 abilities.contains(Ability.NOTHING_TO_RELEASE) || abilities.contains(Ability.ADDRESS),
-                Observation.Type.UNDECLARED,
+                Observation.ServiceType.UNDECLARED,
                 tracked.lacksOwnHome() || resources.leavesHomeAlone(called),
                 hasEndedProcesses ? Detail.PROCESSES_ENDED : reply.detail());
         return new Result(hasEnded ? endedEarly(reply) : reply, Optional.of(seen), leftovers);

@@ -64,8 +64,8 @@ class ShippedKitsTest {
         assertThat(loaded).containsExactlyInAnyOrderElementsOf(read);
         assertThat(standalone).contains("filesystem", "nfs-server", "samba");
         assertThat(abilities.keySet())
-                .filteredOn(kit -> Observation.Type.declaredBy(abilities.getOrDefault(kit, Set.of()))
-                        == Observation.Type.UNDECLARED)
+                .filteredOn(kit -> Observation.ServiceType.declaredBy(abilities.getOrDefault(kit, Set.of()))
+                        == Observation.ServiceType.UNDECLARED)
                 .containsExactlyInAnyOrder("lifekeeper-sample", "vsphere");
         assertThat(abilities.get("filesystem")).contains(Ability.MOUNT, Ability.LINUX_ONLY);
         assertThat(abilities.get("drbd")).contains(Ability.EXCLUSIVE_DISK, Ability.LINUX_ONLY);

@@ -9,7 +9,7 @@ import io.genericark.guard.ReleaseOutcome;
 import io.genericark.guard.ReleaseReport;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.Platform;
 import io.genericark.process.ProcessTable;
@@ -84,7 +84,7 @@ final class CleanupTests {
         }
         fixture.mustLookStopped(
                 "after the guard has stopped it,",
-                fixture.type() == Type.MANAGED
+                fixture.type() == ServiceType.MANAGED
                         ? "make the release step end the service, and wait for that"
                         : "add a release step (releaseStep = remove, a file letgo, or ctx.letGo) for what another program starts, such as a container");
         String took = "in " + report.tookMillis() + " ms, with " + steps.size() + " release steps";

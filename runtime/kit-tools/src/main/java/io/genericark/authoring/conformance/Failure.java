@@ -5,7 +5,7 @@ import io.genericark.authoring.conformance.ContractTest.Broken;
 import io.genericark.authoring.conformance.ContractTest.NotTried;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.Signals;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class Failure {
         if (seen.outcome() != Outcome.FAILED) {
             throw new Broken(
                     how + ", but quickCheck returned " + KitFixture.describe(seen),
-                    fixture.type() == Type.DAEMON
+                    fixture.type() == ServiceType.DAEMON
                             ? "add a quickCheck that sends the service a request, because other processes of it are left"
                             : "make quickCheck return 'failed' when the service is gone");
         }

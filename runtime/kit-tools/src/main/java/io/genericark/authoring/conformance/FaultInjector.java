@@ -1,7 +1,7 @@
 package io.genericark.authoring.conformance;
 
 import io.genericark.authoring.conformance.ContractTest.NotTried;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.process.FileAccess;
 import io.genericark.process.Signals;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class FaultInjector {
         List<List<String>> steps = fixture.releaseSteps();
         if (steps.isEmpty()) {
             throw new NotTried(
-                    fixture.type() == Type.EXTERNAL
+                    fixture.type() == ServiceType.EXTERNAL
                             ? "no way to break an external resource is known. Next: add --break COMMAND"
                             : "no process carries ARK_TAG and there is no release step, so the service cannot be"
                                     + " broken. Next: add --break COMMAND or --pid-file FILE");

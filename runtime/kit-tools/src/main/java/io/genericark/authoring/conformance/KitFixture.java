@@ -12,7 +12,7 @@ import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.kitclient.protocol.Observation.Check;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
@@ -127,19 +127,19 @@ public final class KitFixture implements AutoCloseable {
         }
     }
 
-    Type type() {
-        return Type.declaredBy(kit().abilities());
+    ServiceType type() {
+        return ServiceType.declaredBy(kit().abilities());
     }
 
     void needsSomethingToEnd() throws NotTried {
-        if (type() == Type.EXTERNAL) {
+        if (type() == ServiceType.EXTERNAL) {
             throw new NotTried("the kit's type is external, so nothing of it runs on this node");
         }
     }
 
     /** Whether its check has to tell a stopped resource from a running one. */
     boolean isCheckedWhenStopped() {
-        return type() == Type.UNDECLARED
+        return type() == ServiceType.UNDECLARED
                 ? can(Ability.QUICK_CHECK)
                 : Check.declaredBy(kit().abilities()) == Check.DECLARED_ON;
     }
@@ -183,15 +183,18 @@ public final class KitFixture implements AutoCloseable {
             throws IOException, TrialHost.Lost, InterruptedException {
         long end = System.nanoTime() + timeout(action).toNanos();
         FromHost.Finished finished = act(resource, action, timeout(action), epoch);
-        if (finished.outcome() != Outcome.OK || type() == Type.UNDECLARED || !can(Ability.QUICK_CHECK)) {
+        if (finished.outcome() != Outcome.OK || type() == ServiceType.UNDECLARED || !can(Ability.QUICK_CHECK)) {
             return finished;
         }
         // A declared kit need not wait for its service, because the node repeats the check.
-        if (action == KitAction.RESTORE && type() != Type.DAEMON) {
+        if (action == KitAction.RESTORE && type() != ServiceType.DAEMON) {
             repeatCheck(resource, Outcome.FAILED, end);
-        } else if (action == KitAction.RECOVER && type() != Type.DAEMON) {
+        } else if (action == KitAction.RECOVER && type() != ServiceType.DAEMON) {
             repeatCheck(resource, Outcome.FAILED, System.nanoTime() + AFTER_RECOVER.toNanos());
-        } else if (action == KitAction.REMOVE && type() == Type.MANAGED && isCheckedWhenStopped() && !outlastsRemove) {
+        } else if (action == KitAction.REMOVE
+                && type() == ServiceType.MANAGED
+                && isCheckedWhenStopped()
+                && !outlastsRemove) {
             repeatCheck(resource, Outcome.HEALTHY, end);
             outlastsRemove = System.nanoTime() >= end; // waiting again in each test would only cost time
         }
@@ -269,7 +272,7 @@ public final class KitFixture implements AutoCloseable {
                     "restore returned " + restoreProblem,
                     "fix restore, or pass the parameters that it needs with --param NAME=VALUE");
         }
-        if (type() != Type.UNDECLARED && can(Ability.QUICK_CHECK)) {
+        if (type() != ServiceType.UNDECLARED && can(Ability.QUICK_CHECK)) {
             FromHost.Finished seen = checkUntilAnswered();
             if (seen.outcome() == Outcome.FAILED || seen.outcome() == Outcome.UNANSWERED) {
                 restoreProblem = "the service did not come up, and quickCheck returned " + describe(seen);
@@ -306,7 +309,7 @@ public final class KitFixture implements AutoCloseable {
             if (seen.outcome() != Outcome.HEALTHY) {
                 throw new Broken(
                         when + " quickCheck returned " + describe(seen),
-                        type() == Type.UNDECLARED
+                        type() == ServiceType.UNDECLARED
                                 ? "make restore and recover wait until the service answers"
                                 : ASK_THE_SERVICE);
             }
@@ -316,7 +319,7 @@ public final class KitFixture implements AutoCloseable {
     /** Checks a resource that should be stopped. Without an epoch, the kit of a daemon is asked although no process is left. */
     FromHost.Finished checkStopped() throws Exception {
         KitAction check = KitAction.QUICK_CHECK;
-        return act(first(), check, timeout(check), type() == Type.UNDECLARED ? epoch : 0);
+        return act(first(), check, timeout(check), type() == ServiceType.UNDECLARED ? epoch : 0);
     }
 
     /** @param next the advice, unless the kit is a daemon's and has no process left */
@@ -324,7 +327,7 @@ public final class KitFixture implements AutoCloseable {
         if (isCheckedWhenStopped() && checkStopped().outcome() == Outcome.HEALTHY) {
             throw new Broken(
                     when + " quickCheck returned HEALTHY",
-                    type() == Type.DAEMON && processes().isEmpty()
+                    type() == ServiceType.DAEMON && processes().isEmpty()
                             ? "no process of it runs, so make quickCheck send a request to this resource's own service; if another"
                                     + " program keeps the service, declare type = managed"
                             : next);
@@ -344,7 +347,7 @@ public final class KitFixture implements AutoCloseable {
 
     /** The same, unless the kit declares that they are only helpers. */
     List<Long> ownProcesses() {
-        return type() == Type.EXTERNAL ? List.of() : processes();
+        return type() == ServiceType.EXTERNAL ? List.of() : processes();
     }
 
     List<Long> processes(TestedResource resource) {

@@ -4,13 +4,14 @@ import io.genericark.authoring.conformance.ContractTest.Broken;
 import io.genericark.authoring.conformance.ContractTest.NotTried;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.ProcessTable;
 import io.genericark.process.linux.SignalDelay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -58,7 +59,7 @@ final class TimeToSave {
 
         if (seen.watched().isEmpty()) {
             throw new NotTried("this user may not delay the service's signals (ptrace). Next: run the test as root");
-        } else if (fixture.type() == Type.UNDECLARED
+        } else if (fixture.type() == ServiceType.UNDECLARED
                 && !seen.asked().isEmpty()
                 && (removed.outcome() != Outcome.OK || !removed.leftovers().isEmpty())) {
             // Outside of a cluster, the kit-host itself kills these processes after a few seconds.
@@ -67,7 +68,7 @@ final class TimeToSave {
         }
         String early = seen.killed().stream()
                 .filter(seen.asked()::contains)
-                .map(names::get)
+                .map(pid -> Objects.requireNonNull(names.get(pid)))
                 .sorted()
                 .collect(Collectors.joining(", "));
         if (!early.isEmpty()) {
@@ -80,7 +81,7 @@ final class TimeToSave {
             return killedAtOnce(fixture, !savers.isEmpty());
         } else if (seen.asked().isEmpty()) {
             throw new NotTried("the service has ended without a signal that could be delayed");
-        } else if (removed.outcome() != Outcome.OK && fixture.type() == Type.MANAGED) {
+        } else if (removed.outcome() != Outcome.OK && fixture.type() == ServiceType.MANAGED) {
             throw new Broken(
                     "the service was slow to end, and remove returned " + KitFixture.describe(removed)
                             + ". The guard would now end it by force",

@@ -4,6 +4,7 @@ import io.genericark.kitclient.scripts.ScriptSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -73,7 +74,8 @@ final class ResultMistakes {
         int start = Blocks.afterBrackets(code, check.end());
         Matcher body = BODY.matcher(code).region(start, code.length());
         boolean isPlain = kit.isPython()
-                ? check.group().contains("def ") && !code.startsWith("@", Blocks.startOfOutermost(code, check.start()))
+                ? Objects.requireNonNull(check.group()).contains("def ")
+                        && !code.startsWith("@", Blocks.startOfOutermost(code, check.start()))
                 : body.lookingAt();
         if (!isPlain) {
             return List.of();

@@ -4,6 +4,7 @@ import io.genericark.kitclient.scripts.ScriptSource;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,9 +36,11 @@ final class ShortTimes {
             while (time.find()) {
                 boolean isOption = time.pattern().equals(OPTION);
                 boolean isPause = isOption ? "interval".equals(time.group("name")) : function.equals("sleep");
-                BigDecimal millis = new BigDecimal(time.group("number"));
+                BigDecimal millis = new BigDecimal(Objects.requireNonNull(time.group("number")));
                 if (millis.signum() > 0 && millis.compareTo(isPause ? SHORTEST_PAUSE : SHORTEST_TIMEOUT) < 0) {
-                    String written = isOption ? time.group() : time.group("number") + " in ctx." + function;
+                    String written = isOption
+                            ? Objects.requireNonNull(time.group())
+                            : time.group("number") + " in ctx." + function;
                     findings.add(finding(script, call.end() + time.start("number"), written, millis));
                 }
             }

@@ -2,7 +2,7 @@ package io.genericark.authoring.lint;
 
 import io.genericark.api.Ability;
 import io.genericark.kitclient.protocol.KitInfo;
-import io.genericark.kitclient.protocol.Observation.Type;
+import io.genericark.kitclient.protocol.Observation.ServiceType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class TypeAdvice {
         Path source = Path.of(kit.source());
         boolean isJar = kit.source().matches(".*\\.(jar|zip)");
         List<LintFinding> ofOthers = isJar ? List.of() : StartedByOthers.findings(source);
-        return switch (Type.declaredBy(kit.abilities())) {
+        return switch (ServiceType.declaredBy(kit.abilities())) {
             case UNDECLARED -> {
                 List<LintFinding> findings = new ArrayList<>(ofOthers);
                 if (hasResources(kit)) {

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -78,20 +79,20 @@ final class UnknownNames {
                 .results()
                 .filter(function -> script.equals(scripts.getFirst())
                         && isAction(function)
-                        && !function.group(3).isEmpty())
-                .forEach(function -> variables.add(function.group(3)));
+                        && !Objects.requireNonNull(function.group(3)).isEmpty())
+                .forEach(function -> variables.add(Objects.requireNonNull(function.group(3))));
         return Pattern.compile("(?<![\\w$])(?<variable>" + String.join("|", variables)
                         + ")\\s*\\.(?<name>[A-Za-z_][\\w$]*+)(?:\\.(?<inner>\\w++))?")
                 .matcher(script.code());
     }
 
     private Optional<LintFinding> finding(ScriptSource script, MatchResult use, String group, SortedSet<String> known) {
-        String name = use.group(group);
+        String name = Objects.requireNonNull(use.group(group));
         if (known.isEmpty() || known.contains(name) || BUILT_IN.matcher(name).matches()) {
             return Optional.empty();
         }
         Optional<String> meant = meant(name, known);
-        boolean isContext = use.group("variable").equals("ctx")
+        boolean isContext = "ctx".equals(use.group("variable"))
                 && !script.code().startsWith(".", use.start() - 1)
                 && !REASSIGNED.matcher(script.code()).find();
         boolean isOnlyUsed = scripts.stream().noneMatch(each -> definesOrTests(each, name));
@@ -151,7 +152,7 @@ final class UnknownNames {
     }
 
     private static boolean isAction(MatchResult function) {
-        return ACTIONS.contains(plain(function.group(function.group(1) == null ? 2 : 1)));
+        return ACTIONS.contains(plain(Objects.requireNonNull(function.group(function.group(1) == null ? 2 : 1))));
     }
 
     /** The known name of which this one is a near miss. */

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -66,7 +67,7 @@ public record PushContents(ScriptsDirectory scripts, FromHost.Ready ready) {
             throws IOException {
         var pushed = ScriptsDirectory.hashes(files);
         var changed = new TreeSet<>(pushed.keySet());
-        changed.removeIf(path -> pushed.get(path).equals(lastPushed.get(path)));
+        changed.removeIf(path -> Objects.equals(pushed.get(path), lastPushed.get(path)));
         var kits = sources();
         var own = scripts.helpers(source, kits);
         for (var other : new TreeSet<>(kits)) {
@@ -120,13 +121,18 @@ public record PushContents(ScriptsDirectory scripts, FromHost.Ready ready) {
                         ready.kits().stream().map(KitInfo::source),
                         ready.refused().stream().map(RefusedFile::file))
                 .toList()) {
-            try {
-                sources.add(Path.of(source));
-            } catch (InvalidPathException refusedForItsName) {
-                continue; // no kit can import it either
-            }
+            path(source).ifPresent(sources::add);
         }
         sources.removeIf(source -> !scripts.contains(source));
         return sources;
+    }
+
+    /** Empty for a file that is refused for its name; no kit can import that either. */
+    private static Optional<Path> path(String source) {
+        try {
+            return Optional.of(Path.of(source));
+        } catch (InvalidPathException _) {
+            return Optional.empty();
+        }
     }
 }
