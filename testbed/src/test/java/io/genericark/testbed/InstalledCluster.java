@@ -130,7 +130,8 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
 
     /** The process of the page on this node. */
     String servicePid(String node) throws IOException, InterruptedException {
-        return on(node, "grep -lsax '/tmp/hello." + node + ".web' -z /proc/[0-9]*/cmdline | cut -d/ -f3");
+        // the brackets keep grep from finding itself
+        return on(node, "grep -lsax '/tmp/hello[.]" + node + ".web' -z /proc/[0-9]*/cmdline | cut -d/ -f3");
     }
 
     void watch(Duration interval, Path output) throws IOException {
