@@ -127,7 +127,13 @@ class DeclaredKitsTest {
     private FromHost.Finished run(KitAction action) {
         var draft = directory.resolve("scripts").resolve(draft()).toFile();
         assertThat(!draft.exists() || draft.renameTo(file("").toFile())).isTrue();
-        return host.run(kit, action, kit, "", FIRST_START);
+        // a scan that overlaps the renaming sees the directory empty, until the next scan
+        return await().pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .atMost(Duration.ofMinutes(5))
+                .until(
+                        () -> host.run(kit, action, kit, "", FIRST_START),
+                        finished -> !finished.reason().contains("lacks the executable restore"));
     }
 
     private FromHost.Finished succeed(KitAction action) {
@@ -183,8 +189,8 @@ class DeclaredKitsTest {
 
     @Test
     void theKitChoosesTheSignal() {
-        daemon("./server &", "trap 'touch saved; exit' HUP; touch up; while :; do sleep 0.1; done");
-        describe("type = daemon, stopSignal = SIGHUP");
+        daemon("./server &", "trap 'touch saved; exit' USR1; touch up; while :; do sleep 0.1; done");
+        describe("type = daemon, stopSignal = SIGUSR1");
         succeed(RESTORE);
 
         succeed(REMOVE);

@@ -58,15 +58,15 @@ class HttpServiceKitTest extends SampleKitContract {
     @Test
     void itGetsItsSignalAndIsKilledAfterItsGrace(@TempDir Path directory) throws Exception {
         var given = new HashMap<>(parameters(directory, FreePort.next()));
-        given.putAll(Map.of("stop-signal", "HUP", "grace", "2s"));
+        given.putAll(Map.of("stop-signal", "QUIT", "grace", "2s"));
         given.compute(
                 "command",
-                (_, server) -> "trap 'echo HUP >>signals' HUP; trap 'echo TERM >>signals' TERM; (" + server
+                (_, server) -> "trap 'echo QUIT >>signals' QUIT; trap 'echo TERM >>signals' TERM; (" + server
                         + ") & while :; do sleep 0.1; done");
         kit().restore(ContractContext.open(kit(), resource().tag(), given));
 
         kit().remove(ContractContext.open(kit(), resource().tag(), given));
 
-        assertThat(directory.resolve("signals")).hasContent("HUP");
+        assertThat(directory.resolve("signals")).hasContent("QUIT");
     }
 }
