@@ -6,7 +6,7 @@
 
   <groupId>io.genericark</groupId>
   <artifactId>generic-ark</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Generic ARK runtime</name>
   <description>High-availability cluster runtime for stateful services on AWS and on plain machines.</description>

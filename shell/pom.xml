@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.genericark</groupId>
     <artifactId>generic-ark</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>shell</artifactId>
   <name>shell</name>

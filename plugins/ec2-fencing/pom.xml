@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.genericark</groupId>
     <artifactId>generic-ark</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ec2-fencing</artifactId>
@@ -33,8 +33,8 @@
           <archive>
             <manifestEntries>
               <Plugin-Id>ec2-fencing</Plugin-Id>
-              <Plugin-Version>0.6.0</Plugin-Version>
-              <Plugin-Requires>&gt;=0.6.0 &amp; &lt;1.0.0</Plugin-Requires>
+              <Plugin-Version>0.7.0</Plugin-Version>
+              <Plugin-Requires>&gt;=0.7.0 &amp; &lt;1.0.0</Plugin-Requires>
               <Plugin-Description>Shuts lost EC2 instances down</Plugin-Description>
               <Plugin-Provider>Generic ARK</Plugin-Provider>
             </manifestEntries>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.genericark</groupId>
     <artifactId>generic-ark</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>nlb-health</artifactId>
@@ -34,8 +34,8 @@
           <archive>
             <manifestEntries>
               <Plugin-Id>nlb-health</Plugin-Id>
-              <Plugin-Version>0.6.0</Plugin-Version>
-              <Plugin-Requires>&gt;=0.6.0 &amp; &lt;1.0.0</Plugin-Requires>
+              <Plugin-Version>0.7.0</Plugin-Version>
+              <Plugin-Requires>&gt;=0.7.0 &amp; &lt;1.0.0</Plugin-Requires>
               <Plugin-Description>Answers the probes of a load balancer at the active node</Plugin-Description>
               <Plugin-Provider>Generic ARK</Plugin-Provider>
             </manifestEntries>

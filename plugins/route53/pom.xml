@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.genericark</groupId>
     <artifactId>generic-ark</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <!-- not route53: the distribution tells jars apart by this name, and the AWS SDK has a route53 -->
@@ -35,8 +35,8 @@
           <archive>
             <manifestEntries>
               <Plugin-Id>route53</Plugin-Id>
-              <Plugin-Version>0.6.0</Plugin-Version>
-              <Plugin-Requires>&gt;=0.6.0 &amp; &lt;1.0.0</Plugin-Requires>
+              <Plugin-Version>0.7.0</Plugin-Version>
+              <Plugin-Requires>&gt;=0.7.0 &amp; &lt;1.0.0</Plugin-Requires>
               <Plugin-Description>A DNS record of Route 53 for the active node</Plugin-Description>
               <Plugin-Provider>Generic ARK</Plugin-Provider>
             </manifestEntries>

@@ -64,7 +64,7 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
             Duration.ofMinutes(2), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofMinutes(2));
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "cross-region-tgw",
-            "0.6.0",
+            "0.7.0",
             "Routes VIPs to this node from several regions, using the route tables of VPCs and transit gateways.",
             CrossRegionSettings.SPECS,
             TIMEOUTS);

@@ -43,7 +43,7 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
     /** The kit's description. Its restore timeout allows for waiting until fencing has stopped the former owner's instance. */
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "ebs-volume",
-            "0.6.0",
+            "0.7.0",
             "Attaches an EBS volume to this node's instance, within one availability zone.",
             VolumeSettings.SPECS,
             new ActionTimeouts(

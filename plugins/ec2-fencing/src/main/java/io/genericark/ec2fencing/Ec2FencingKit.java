@@ -39,7 +39,7 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
 
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "ec2-fencing",
-            "0.6.0",
+            "0.7.0",
             "Stops the EC2 instance of a lost node. For: ark cluster set fencing.",
             Ec2FencingSettings.SPECS,
             ActionTimeouts.DEFAULT);

@@ -46,7 +46,7 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
             Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(60));
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "ec2-routetable",
-            "0.6.0",
+            "0.7.0",
             "Routes VIPs to this node, using the route tables of a VPC.",
             RouteTableSettings.SPECS,
             TIMEOUTS);

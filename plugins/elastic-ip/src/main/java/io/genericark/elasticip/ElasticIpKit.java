@@ -33,7 +33,7 @@ public final class ElasticIpKit extends Ec2Kit<ObservedAddresses, EipChange> imp
             Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(60));
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "elastic-ip",
-            "0.6.0",
+            "0.7.0",
             "Associates an Elastic IP with this node's network interface.",
             EipSettings.SPECS,
             TIMEOUTS);

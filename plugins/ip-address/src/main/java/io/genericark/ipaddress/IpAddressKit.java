@@ -42,7 +42,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
             Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(30));
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "ip-address",
-            "0.6.0",
+            "0.7.0",
             "Assigns an IP address to an interface of this node, or watches the node's own address.",
             IpSettings.SPECS,
             TIMEOUTS);

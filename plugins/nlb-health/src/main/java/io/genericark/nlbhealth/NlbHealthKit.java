@@ -44,7 +44,7 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, ReplicaWatche
             Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(20));
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "nlb-health",
-            "0.6.0",
+            "0.7.0",
             "Answers a load balancer's probes on the active node.",
             NlbHealthSettings.SPECS,
             TIMEOUTS);

@@ -29,7 +29,7 @@ public final class PrivateIpKit extends Ec2Kit<ObservedInterface, AddressChange>
 
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "private-ip",
-            "0.6.0",
+            "0.7.0",
             "Moves a secondary private address to this node's network interface, within one subnet.",
             PrivateIpSettings.SPECS,
             new ActionTimeouts(

@@ -53,7 +53,7 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
             Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(20), Duration.ofSeconds(60));
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "route53",
-            "0.6.0",
+            "0.7.0",
             "Points a Route 53 record to the address of this node or its VIP.",
             Route53Settings.SPECS,
             TIMEOUTS);

@@ -148,7 +148,7 @@ class PluginFilesTest {
                 late,
                 directory.resolve("Good"),
                 Map.of("Plugin-Id", "late", "Plugin-Version", "3.0.0", "Plugin-Requires", ">=2.0.0"));
-        assertRefused(late, "it requires plugin-api >=2.0.0, but this runtime has 0.6.0");
+        assertRefused(late, "it requires plugin-api >=2.0.0, but this runtime has 0.7.0");
         assertRefused(jar("empty.jar", "empty", "1.0.0"), "no kit in this jar");
         var garbage = directory.resolve("garbage.jar");
         KitJar.garbage(garbage);
