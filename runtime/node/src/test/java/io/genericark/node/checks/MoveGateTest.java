@@ -53,6 +53,13 @@ class MoveGateTest {
         return () -> isGatewayDown || cut.contains(node) ? Verdict.sick("no reply") : Verdict.healthy();
     }
 
+    private void cutUntilSick(CheckedCluster cluster) {
+        cut.add(A);
+        while (!cluster.grades().contains(Grade.SICK)) {
+            cluster.runMillis(10);
+        }
+    }
+
     int seeds() {
         return 60;
     }
@@ -175,10 +182,7 @@ class MoveGateTest {
     @Test
     void aMoveDoesNotWaitForTheIntervalOfTheChecks() {
         var cluster = cluster(0, Duration.ofMinutes(10));
-        cut.add(A);
-        while (!cluster.grades().contains(Grade.SICK)) {
-            cluster.runSeconds(1);
-        }
+        cutUntilSick(cluster);
         cluster.runSeconds(25);
         assertThat(cluster.hasMoved()).isTrue();
     }
@@ -190,12 +194,8 @@ class MoveGateTest {
             cluster.checks = node -> Map.of("ping", ping(node).overlapping());
             cluster.shortestRunMillis = 3_000;
             cluster.logDelayMillis = 10;
-            cut.add(A);
-            while (!cluster.grades().contains(Grade.SICK)) {
-                cluster.runMillis(10);
-            }
-            // the core's next proposal; two runs on the target, of which the first overlaps a regular one; one on the
-            // owner
+            cutUntilSick(cluster);
+            // The core's next proposal, two runs on the target, and one run on the owner.
             cluster.runMillis(500 + 2 * 3_000 + 3_000 + 500);
             assertThat(cluster.hasMoved()).isTrue();
         });
@@ -206,10 +206,7 @@ class MoveGateTest {
         forEachSeed(cluster -> {
             cluster.longestRunMillis = 1;
             cluster.logDelayMillis = 10;
-            cut.add(A);
-            while (!cluster.grades().contains(Grade.SICK)) {
-                cluster.runMillis(10);
-            }
+            cutUntilSick(cluster);
             cluster.runMillis(900);
             isGatewayDown = true;
             cluster.runSeconds(60);
