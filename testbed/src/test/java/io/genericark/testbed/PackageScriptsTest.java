@@ -101,7 +101,8 @@ class PackageScriptsTest {
                       *=Environment) echo '"SITE=far away" ARK_JVM_ARGS=-Xms9g' ;;
                     esac ;;
                   stop) echo "$*" >>calls; echo stop >job; opt/ark/systemd/before-restart "$2" ;;
-                  start) echo "$*" >>calls; opt/ark/systemd/after-restart "$2" >>journal 2>&1 ;;
+                  # systemd passes on none of the caller's files, and after-upgrade has its lock on 9.
+                  start) echo "$*" >>calls; opt/ark/systemd/after-restart "$2" >>journal 2>&1 9<&- ;;
                   *) echo "$*" >>calls ;;
                 esac
                 """.formatted(verb, ProcessHandle.current().pid()));
