@@ -151,11 +151,16 @@ final class HealthMonitor {
     private static boolean isDue(HealthCheck check, Progress its, MoveGate.Demand demand, long now) {
         var isAskedFor = !its.hasTimedOut && demand.needsRunAfter(its.startedNanos);
         if (!its.running.isEmpty()) {
-            return isAskedFor && check.mayOverlap() && its.running.size() < MOST_RUNS_AT_ONCE;
+            // Runs that overlap see the same seconds, so they must not be the two that make a node sick.
+            return isAskedFor
+                    && check.mayOverlap()
+                    && its.streak.isSickSince(now)
+                    && its.running.size() < MOST_RUNS_AT_ONCE;
         }
-        return isAskedFor
-                || now - its.dueNanos >= 0
-                || (demand.isWaiting() && !its.hasTimedOut && now - its.startedNanos >= TICK.toNanos());
+        if (!demand.isWaiting() || its.hasTimedOut) {
+            return now - its.dueNanos >= 0;
+        }
+        return isAskedFor || now - its.streak.passedAt().orElse(its.startedNanos) >= TICK.toNanos();
     }
 
     private void observe(String name, Progress its, long now) {

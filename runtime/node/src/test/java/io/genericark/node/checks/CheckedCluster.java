@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -55,6 +56,9 @@ final class CheckedCluster {
 
     long shortestRunMillis = 1;
     long longestRunMillis = 3_000;
+
+    /** The nodes whose runs end at once, whatever those limits. */
+    Set<NodeId> quick = Set.of();
 
     /** The limit of the time to commit a proposal, and of the time until a node sees an entry. */
     long logDelayMillis = 1_000;
@@ -86,6 +90,10 @@ final class CheckedCluster {
 
     ClusterState state() {
         return state;
+    }
+
+    long nowMillis() {
+        return nowMillis;
     }
 
     Placement placement() {
@@ -169,7 +177,7 @@ final class CheckedCluster {
                     () -> checks.apply(id),
                     gate,
                     this,
-                    run -> in(random.nextLong(shortestRunMillis, longestRunMillis + 1), run),
+                    run -> in(quick.contains(id) ? 1 : random.nextLong(shortestRunMillis, longestRunMillis + 1), run),
                     () -> nowMillis * NANOS_PER_MILLI,
                     InstantSource.fixed(Instant.EPOCH));
             monitor.askForTicks(this::tickSoon);

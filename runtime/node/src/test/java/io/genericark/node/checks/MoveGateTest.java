@@ -16,6 +16,7 @@ import io.genericark.core.resource.Switchback;
 import io.genericark.core.state.HealthVerdict.Grade;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -187,18 +188,69 @@ class MoveGateTest {
         assertThat(cluster.hasMoved()).isTrue();
     }
 
-    /** In simulated time. The owner's runs take 3 s, as those of a ping without an answer, and so do the target's. */
+    /** In simulated time. The owner's runs take 3 s, as those of a ping without an answer. */
     @Test
     void aHandoverWaitsForNothingButTheRunsThatItNeeds() {
         forEachSeed(cluster -> {
             cluster.checks = node -> Map.of("ping", ping(node).overlapping());
             cluster.shortestRunMillis = 3_000;
+            cluster.quick = Set.of(B, C);
             cluster.logDelayMillis = 10;
             cutUntilSick(cluster);
-            // The core's next proposal, two runs on the target, and one run on the owner.
-            cluster.runMillis(500 + 2 * 3_000 + 3_000 + 500);
+            // The core's next proposal, two runs a second apart on the target, and one run on the owner.
+            cluster.runMillis(500 + 1_000 + 3_000 + 500);
             assertThat(cluster.hasMoved()).isTrue();
         });
+    }
+
+    @Test
+    void aFaultShorterThanOneRunDoesNotMakeTheTargetSick() {
+        forEachSeed(cluster -> {
+            cluster.checks = node -> Map.of("ping", ping(node).overlapping());
+            cluster.shortestRunMillis = 3_000;
+            cluster.logDelayMillis = 10;
+            cutUntilSick(cluster);
+            cluster.runMillis(cluster.random.nextLong(3_000));
+            isGatewayDown = true;
+            cluster.runMillis(2_900);
+            isGatewayDown = false;
+            cluster.runSeconds(40);
+
+            assertThat(cluster.grades().stream().skip(1)).containsOnly(Grade.HEALTHY);
+            assertThat(cluster.hasMoved()).isTrue();
+        });
+    }
+
+    /** A run gives its verdict at its end, so a slow run and a quick one after it could see the same moment. */
+    @Test
+    void theTwoPassesOfTheTargetAreASecondApart() {
+        forEachSeed(cluster -> {
+            var passes = new ArrayList<Long>();
+            cluster.longestRunMillis = 1_500;
+            cluster.logDelayMillis = 10;
+            cluster.checks = node -> Map.of("ping", () -> {
+                var move = cluster.placement().move();
+                if (move != null && move.to().equals(node) && move.awaited().containsKey(node)) {
+                    passes.add(cluster.nowMillis());
+                }
+                return ping(node).run();
+            });
+            cutUntilSick(cluster);
+            cluster.runSeconds(20);
+
+            assertThat(cluster.hasMoved()).isTrue();
+            assertThat(passes.getLast() - passes.get(passes.size() - 2)).isGreaterThanOrEqualTo(1_000);
+        });
+    }
+
+    @Test
+    void anIntervalBelowASecondDoesNotDelayAHandover() {
+        var cluster = cluster(0, Duration.ofMillis(300));
+        cluster.longestRunMillis = 1;
+        cluster.logDelayMillis = 10;
+        cutUntilSick(cluster);
+        cluster.runSeconds(4);
+        assertThat(cluster.hasMoved()).isTrue();
     }
 
     @Test
