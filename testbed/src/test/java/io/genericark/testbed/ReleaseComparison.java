@@ -7,6 +7,7 @@ import static io.genericark.testbed.KitEvent.KILLED_NODE;
 import static io.genericark.testbed.KitEvent.START;
 import static io.genericark.testbed.KitEvent.SWITCHOVER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.genericark.process.linux.ControlGroups;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -45,6 +47,8 @@ abstract class ReleaseComparison {
     @TempDir
     Path root;
 
+    private final List<String> worseCells = new ArrayList<>();
+
     @BeforeAll
     static void requireControlGroups() {
         Prerequisites.requireRoot();
@@ -54,6 +58,12 @@ abstract class ReleaseComparison {
     @BeforeEach
     void letOtherUsersEnter() throws IOException {
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    /** JUnit keeps the directory of a failed method, but a failed dynamic test does not fail its method. */
+    @AfterEach
+    void keepTheLogsOfWorseCells() {
+        assertThat(worseCells).as("worse cells, whose logs are in %s", root).isEmpty();
     }
 
     /**
@@ -124,15 +134,15 @@ abstract class ReleaseComparison {
         cells.forEach((cell, seen) -> System.out.println(cell + " | " + seen.outcome() + " | " + seen.details()));
     }
 
-    static List<DynamicTest> compare(Map<String, KitTrial.Observation> cells, ReleaseResults results) {
+    List<DynamicTest> compare(Map<String, KitTrial.Observation> cells, ReleaseResults results) {
         print(cells);
         var tests = new ArrayList<DynamicTest>();
-        cells.forEach((cell, seen) -> tests.add(dynamicTest(
-                cell,
-                () -> assertThat(seen.outcome().isAtLeast(results.required(cell)))
-                        .withFailMessage(
-                                "%s: %s (%s). %s", cell, seen.outcome(), results.describe(cell), seen.details())
-                        .isTrue())));
+        cells.forEach((cell, seen) -> tests.add(dynamicTest(cell, () -> {
+            if (!seen.outcome().isAtLeast(results.required(cell))) {
+                worseCells.add(cell);
+                fail("%s: %s (%s). %s", cell, seen.outcome(), results.describe(cell), seen.details());
+            }
+        })));
         return tests;
     }
 
