@@ -9,11 +9,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.genericark.api.ContractContext;
 import io.genericark.api.Health;
 import io.genericark.api.KitException;
-import io.genericark.api.Ownership;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
@@ -26,10 +24,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Pending changes (DEFERRABLE), and changes that depend on others. */
 class OwedChangesTest {
-
-    private static final Duration ONE_CALL = Duration.ofMillis(500);
-    private static final Duration GRACE = Duration.ofSeconds(3);
-    private static final int OFTEN = 1000;
 
     private final ContractContext ctx;
     private final ToyKit kit;
@@ -140,80 +134,6 @@ class OwedChangesTest {
     }
 
     @Test
-    void aFailedPendingChangeIsRetriedOnlyDuringTheGracePeriod() throws KitException {
-        ctx.callsAtMost(ONE_CALL);
-        often("b", ToyKit.refused(TRANSIENT));
-        kit.where("a", "theirs").where("b", "far").restore(ctx);
-        assertThat(waited()).isLessThanOrEqualTo(GRACE);
-        assertThat(kit.writes).contains("a").hasSizeGreaterThan(2);
-        assertThat(ctx.warnings()).singleElement().asString().contains("b was not written: TRANSIENT");
-    }
-
-    @Test
-    void aThrottledPendingChangeIsLeftToTheRepair() throws KitException {
-        ctx.callsAtMost(ONE_CALL);
-        kit.incident("b", ToyKit.throttled()).incident("b", ToyKit.throttled());
-        often("c", ToyKit.throttled());
-        kit.where("a", "theirs").where("b", "far").where("c", "far").restore(ctx);
-        assertThat(kit.world).containsEntry("b", "mine").containsEntry("c", "far");
-        assertThat(waited()).isLessThanOrEqualTo(GRACE);
-        assertThat(ctx.warnings()).singleElement().asString().contains("is throttled");
-    }
-
-    @Test
-    void oneThrottledTableOfAResourceInServiceDelaysNeitherARestoreNorTheCheckAfterARepair() throws KitException {
-        ctx.callsAtMost(ONE_CALL);
-        kit.servesInPart = true;
-        often("b", ToyKit.throttled());
-        kit.where("a", "theirs").where("b", "theirs").restore(ctx);
-        assertThat(waited()).isLessThanOrEqualTo(GRACE);
-
-        ctx.passed().clear();
-        kit.recover(ctx);
-        assertThat(waited()).isLessThanOrEqualTo(GRACE);
-    }
-
-    @Test
-    void throttledRewritesDoNotHoldUpARestart() throws KitException {
-        ctx.callsAtMost(ONE_CALL)
-                .owned(new Ownership(
-                        Optional.of("node-a"), Optional.of("node-a"), Optional.empty(), Ownership.Cause.START));
-        kit.rewrites.add(put("a"));
-        often("a", ToyKit.throttled());
-        kit.where("a", "mine").restore(ctx);
-        assertThat(waited()).isLessThanOrEqualTo(GRACE);
-        assertThat(ctx.warnings()).singleElement().asString().contains("is throttled");
-    }
-
-    @Test
-    void aResourceInServiceLeavesHalfOfAShortTimeoutUnused() throws KitException {
-        ctx.callsAtMost(ONE_CALL).within(Duration.ofSeconds(2));
-        often("b", ToyKit.throttled());
-        kit.where("a", "theirs").where("b", "far").restore(ctx);
-        assertThat(ctx.timeLeft()).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
-    }
-
-    @Test
-    void checksAndRepairsRepeatTheWarningUntilItsCauseChanges() throws KitException {
-        kit.remarks.add("c is odd");
-        kit.where("a", "theirs").where("b", "far").incident("b", ToyKit.refused(DENIED));
-        kit.restore(ctx);
-        String refused = String.join("; ", ctx.warnings());
-        assertThat(kit.quickCheck(ctx)).isEqualTo(Health.drifted(refused));
-        kit.incident("b", ToyKit.refused(DENIED));
-        assertThat(warningOfRepair()).isEqualTo(refused);
-
-        ctx.callsAtMost(ONE_CALL);
-        often("b", ToyKit.throttled());
-        String throttled = warningOfRepair();
-        assertThat(throttled).contains("is throttled");
-        assertThat(kit.quickCheck(ctx)).isEqualTo(Health.drifted(throttled));
-
-        kit.where("d", "far");
-        assertThat(kit.quickCheck(ctx)).isEqualTo(Health.drifted("b is far; d is far; c is odd"));
-    }
-
-    @Test
     void checksStopPromisingRetriesIfNoRepairFollows() throws KitException {
         kit.where("b", "far").incident("b", ToyKit.refused(DENIED)).restore(ctx);
 
@@ -222,16 +142,6 @@ class OwedChangesTest {
 
         assertThat(checks.getFirst()).asString().contains("retried automatically");
         assertThat(checks.getLast()).isEqualTo(Health.drifted("b is far"));
-    }
-
-    private String warningOfRepair() throws KitException {
-        ctx.warnings().clear();
-        kit.recover(ctx);
-        return String.join("; ", ctx.warnings());
-    }
-
-    private Duration waited() {
-        return ctx.passed().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
     @Test
@@ -283,7 +193,7 @@ class OwedChangesTest {
     void both() {
         kit.where("a", "theirs").where("b", "far");
         kit.incident("a", ToyKit.refused(TRANSIENT)).incident("b", ToyKit.refused(DENIED));
-        often("a", ToyKit.refused(TRANSIENT));
+        kit.often("a", ToyKit.refused(TRANSIENT));
         KitException failure = failedRestore();
         assertThat(failure.kind()).isEqualTo(TRANSIENT);
         assertThat(failure.why()).contains("a was not written").doesNotContain("b was not");
@@ -308,12 +218,6 @@ class OwedChangesTest {
         ctx.gateClosesAfter(0);
         assertThat(failedRestore().why()).isEqualTo("the gate is closed");
         assertThat(kit.writes).isEmpty();
-    }
-
-    private void often(String key, ToyKit.Incident incident) {
-        for (int i = 0; i < OFTEN; i++) {
-            kit.incident(key, incident);
-        }
     }
 
     private KitException failedRestore() {

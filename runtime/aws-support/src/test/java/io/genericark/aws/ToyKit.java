@@ -11,6 +11,7 @@ import io.genericark.aws.calls.AwsCall;
 import io.genericark.aws.calls.AwsErrors;
 import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Pause;
+import io.genericark.aws.calls.Scheduler;
 import io.genericark.aws.calls.WarmUpClients;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -76,6 +77,10 @@ public final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put
         super(pause);
     }
 
+    ToyKit(Pause pause, Scheduler scheduler) {
+        super(pause, scheduler);
+    }
+
     @Override
     protected List<List<DryRuns.Attempt>> trialOfMove(KitContext ctx, Map<String, String> seen) throws KitException {
         return dryRuns.isEmpty() ? super.trialOfMove(ctx, seen) : dryRuns;
@@ -94,6 +99,14 @@ public final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put
 
     ToyKit incident(String key, Incident incident) {
         incidents.computeIfAbsent(key, k -> new ArrayDeque<>()).add(incident);
+        return this;
+    }
+
+    /** Repeats an incident for longer than an action tries. */
+    ToyKit often(String key, Incident incident) {
+        for (int i = 0; i < 1000; i++) {
+            incident(key, incident);
+        }
         return this;
     }
 
