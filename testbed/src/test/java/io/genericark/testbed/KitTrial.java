@@ -14,16 +14,19 @@ import io.genericark.testbed.KitOutcome.Place;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Takes kits through events on a {@link ComparisonCluster}. Each kit has a service of its own for each event, so no cell depends on another,
- * and all kits meet an event at the same time. Call {@link #start} and then {@link #strike}, once for each round.
+ * and all kits with the same timeout meet an event at the same time. Call {@link #start} and then {@link #strike}, once for each round.
  */
 final class KitTrial {
     static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
@@ -157,10 +160,27 @@ final class KitTrial {
         for (var event : services.stream().map(Service::event).distinct().toList()) {
             observed.putAll(watch(meeting(event), event));
         }
-        for (var service : observed.keySet()) {
-            strike(service);
+        var struck = new LinkedHashMap<Service, ObservedService>();
+        for (var group : byTimeout(observed.keySet())) {
+            for (var service : group) {
+                strike(service);
+                struck.put(service, observed.get(service));
+            }
+            await(struck, plan.window(HANG)).forEach((service, seen) -> cells.put(cell(service, service.event), seen));
         }
-        await(observed, plan.window(HANG)).forEach((service, seen) -> cells.put(cell(service, service.event), seen));
+    }
+
+    /**
+     * The services with the longest timeout first. So many events at once overload a node, which then repeats an action that has timed out.
+     * Services that are expected to use up a short timeout therefore wait until the others have settled.
+     */
+    private Collection<List<Service>> byTimeout(Collection<Service> all) {
+        return all.stream()
+                .collect(Collectors.groupingBy(
+                        service -> plan.timeout(cell(service, service.event)),
+                        () -> new TreeMap<Duration, List<Service>>(Comparator.reverseOrder()),
+                        Collectors.toList()))
+                .values();
     }
 
     private void killNodeAndReturn() throws IOException, InterruptedException {
