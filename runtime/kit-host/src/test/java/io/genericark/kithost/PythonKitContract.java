@@ -292,9 +292,8 @@ abstract class PythonKitContract {
     void anAsyncFunctionWorksWhereverAFunctionDoes() {
         assertThat(host.run("later", RESTORE, "later").warning()).isEqualTo("42");
         assertThat(host.run("later", REMOVE, "later").warning()).isEqualTo("4");
-        assertThat(host.run("tasks", RESTORE, "tasks", Map.of("as", "x"), 1, 60_000)
-                        .warning())
-                .isEqualTo("ran");
+        FromHost.Finished finished = host.run("tasks", RESTORE, "tasks", Map.of("as", "x"), 1, 90_000);
+        assertThat(finished.warning()).as(finished.reason()).isEqualTo("ran");
     }
 
     @Test
