@@ -296,6 +296,10 @@ class ContainmentTest {
             hosts.put(python, new HostUnderTest(directory, directory.resolve("scripts"), python));
         }
         hosts.values().forEach(HostUnderTest::ready); // no time of a restore is spent on loading kits
+        // The first action of an engine loads its classes, which on a busy machine takes longer than a short timeout.
+        Misdeed first = Misdeed.JS_DAEMON;
+        FromHost.Finished finished = host(first).run(first.kit(), RESTORE, "first", Map.of(), 1, LONG);
+        assertThat(finished.outcome()).as(finished.reason()).isEqualTo(first.outcome);
     }
 
     @AfterAll
