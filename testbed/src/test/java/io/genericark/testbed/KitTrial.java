@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -164,7 +165,7 @@ final class KitTrial {
         for (var group : byTimeout(observed.keySet())) {
             for (var service : group) {
                 strike(service);
-                struck.put(service, observed.get(service));
+                struck.put(service, Objects.requireNonNull(observed.get(service)));
             }
             await(struck, plan.window(HANG)).forEach((service, seen) -> cells.put(cell(service, service.event), seen));
         }
