@@ -1,15 +1,15 @@
 package io.genericark.kithost.script;
 
-import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.kithost.script.KitFiles.Ending;
+import io.genericark.testing.LoopDevice;
+import io.genericark.testing.MountNamespace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * take over between any two commands. {@code ReservedDiskIT} has a real disk.
  */
 @Tag("long")
+@SuppressWarnings("NullAway.Init") // set before each test
 class FilesystemReservationTest {
     private static final Path STAND_IN =
             KitFiles.ROOT.resolve("runtime/kit-host/src/test/resources/io/genericark/kithost/script");
@@ -34,29 +35,32 @@ class FilesystemReservationTest {
     @TempDir
     private Path directory;
 
-    private Path disk = Path.of("");
-    private String device = "";
-    private KitFiles kit = new KitFiles("", Map.of());
+    /** On the real machine, the namespaces that other tests make would get copies of the mount, and a release would report them. */
+    private MountNamespace machine;
+
+    private Path disk;
+    private LoopDevice device;
+    private KitFiles kit;
 
     @BeforeEach
     void makeDisk() throws Exception {
-        Services.needRoot();
-        require(Files.exists(Path.of("/dev/loop-control")), "this machine has no loop devices");
+        machine = new MountNamespace();
         disk = directory.resolve("disk");
-        var image = directory.resolve("image").toString();
-        Services.run("root", List.of("mkfs.ext4", "-q", image, "8M"));
-        device = Services.run("root", List.of("losetup", "--find", "--show", image))
-                .strip();
-        kit = new KitFiles("reserved-" + UUID.randomUUID(), Map.of("device", device, "reservation", "true"))
+        var image = directory.resolve("image");
+        machine.run("mkfs.ext4 -q \"$1\" 8M", image);
+        device = LoopDevice.on(image);
+        kit = new KitFiles("reserved", Map.of("device", device.path(), "reservation", "true"), machine.enter())
                 .with("directory", directory.resolve("mounted").toString());
         reset("");
     }
 
     @AfterEach
     void removeDisk() throws Exception {
-        if (!device.isEmpty()) {
-            assertThat(run("remove")).isEqualTo(FINE);
-            Services.run("root", List.of("losetup", "--detach", device));
+        try (var _ = machine;
+                var attached = device) {
+            if (attached != null) { // a machine without root or loop devices skips the test
+                assertThat(run("remove")).isEqualTo(FINE);
+            }
         }
     }
 
