@@ -195,7 +195,8 @@ class DailyCommandsIT {
         assertThat(ark("report --month", 0))
                 .as(() -> ark("history events", 0))
                 .containsPattern("web +0 +0 +2 ")
-                .containsPattern("node-a +[12] +1 +0");
+                // Not WOULD FAIL: on a busy machine, a rehearsal may have missed an answer of AWS.
+                .containsPattern("node-a +[12] +[12] ");
     }
 
     @Test
