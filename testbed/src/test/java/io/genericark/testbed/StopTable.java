@@ -5,6 +5,7 @@ import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.accepted;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -184,7 +185,9 @@ final class StopTable implements AutoCloseable {
             if (fault == Fault.START_FAILS) {
                 return;
             }
-            cluster.awaitHealthy(tag, A);
+            assertThatCode(() -> cluster.awaitHealthy(tag, A))
+                    .as(() -> tag + " has not started on node-a:\n" + cluster.tails())
+                    .doesNotThrowAnyException();
             if (fault == Fault.RESTART_BY_HAND) {
                 accepted(cluster.node(A), new Command.SetMonitoring(tag, Monitoring.MAINTENANCE));
                 eventually().until(this::isLeftAlone);
