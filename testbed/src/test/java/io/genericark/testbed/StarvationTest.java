@@ -3,15 +3,25 @@ package io.genericark.testbed;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.genericark.testbed.ReportStarvation.StarvedError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
@@ -81,5 +91,32 @@ class StarvationTest {
 
         lapseInAPause();
         assertThat(judged()).isInstanceOf(StarvedError.class);
+    }
+
+    @Nested
+    class InATestFactory {
+        @Order(1)
+        @RegisterExtension
+        final InvocationInterceptor expectStarved = new InvocationInterceptor() {
+            @Override
+            public void interceptDynamicTest(
+                    Invocation<Void> invocation, DynamicTestInvocationContext test, ExtensionContext context) {
+                assertThatThrownBy(invocation::proceed)
+                        .isInstanceOf(StarvedError.class)
+                        .hasCause(failure);
+            }
+        };
+
+        @Order(2)
+        @RegisterExtension
+        final ReportStarvation report = new ReportStarvation(starvation);
+
+        @TestFactory
+        DynamicTest aLapseIsStarvationToo() {
+            return dynamicTest("fails after a lapse", () -> {
+                lapseInAPause();
+                throw failure;
+            });
+        }
     }
 }
