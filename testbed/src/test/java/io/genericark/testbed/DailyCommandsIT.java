@@ -196,7 +196,7 @@ class DailyCommandsIT {
                 .as(() -> ark("history events", 0))
                 .containsPattern("web +0 +0 +2 ")
                 // Not WOULD FAIL: on a busy machine, a rehearsal may have missed an answer of AWS.
-                .containsPattern("node-a +[12] +[12] ");
+                .containsPattern("node-a +[12] +1 ");
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.genericark.kithost.script;
 
-import static io.genericark.kithost.script.FilesystemFixture.releases;
+import static io.genericark.kithost.script.SharedMounts.releasesQuietly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -121,7 +121,7 @@ class FilesystemKitTest extends SampleKitContract {
         Services.run("root", List.of("mount", "-t", "tmpfs", "tmpfs", mounted.toString()));
         kit().restore(resource());
 
-        releases(files(), "letgo");
+        releasesQuietly(files(), "letgo");
         assertThat(mounts()).doesNotContain(escaped());
     }
 

@@ -1,6 +1,6 @@
 package io.genericark.kithost.script;
 
-import static io.genericark.kithost.script.FilesystemFixture.releases;
+import static io.genericark.kithost.script.SharedMounts.releasesQuietly;
 import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,7 +60,7 @@ class FilesystemOnDeviceKitTest extends SampleKitContract {
 
         assertThat(files.run("restore")).isEqualTo(FINE);
         Path data = Files.writeString(mounted.resolve("data"), "kept");
-        releases(files, "remove");
+        releasesQuietly(files, "remove");
         assertThat(data).doesNotExist();
 
         assertThat(files.run("restore")).isEqualTo(FINE);
@@ -81,7 +81,7 @@ class FilesystemOnDeviceKitTest extends SampleKitContract {
             assertThat(ending.said()).contains("Input/output error");
         }
         assertThat(files.run("recover").exitCode()).isOne();
-        releases(files, "remove");
+        releasesQuietly(files, "remove");
     }
 
     /** A write to a frozen file system cannot be killed, as with a disk that hangs. */
