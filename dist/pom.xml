@@ -93,6 +93,7 @@
               <outputDirectory>${ark.dist}/lib</outputDirectory>
               <includeScope>runtime</includeScope>
               <excludeArtifactIds>${ark.kits}</excludeArtifactIds>
+              <excludeTypes>pom</excludeTypes>
             </configuration>
           </execution>
           <execution>

@@ -33,7 +33,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>license-maven-plugin</artifactId>
-        <version>2.7.1</version><!-- later ones need a newer Maven -->
+        <version>2.11.1</version>
         <executions>
           <execution>
             <phase>prepare-package</phase>

@@ -64,7 +64,7 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <version>0.26.2</version>
+        <version>1.1.0</version>
         <executions>
           <execution>
             <id>release-0.1.0</id>

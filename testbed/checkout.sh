@@ -18,10 +18,10 @@ show_progress() {
   done
 }
 
-# No tests and no class-data archives. On JDK 25, Maven compiles without a new process for each module.
+# No tests and no class-data archives.
 build() {
   local log=$home/build/build.log
-  command -v mvn >/dev/null || { echo "ark: this is a source checkout and needs building, but mvn was not found. Install Maven 3.8 or newer."; exit 1; }
+  command -v mvn >/dev/null || { echo "ark: this is a source checkout and needs building, but mvn was not found. Install Maven 3.10 or newer."; exit 1; }
   echo "ark: building the checkout; Maven's output goes to $log"
   cd "$home" || exit
   if ! JAVA_HOME=$jdk mvn -B -T1C -DskipTests -Dmaven.test.skip=true -pl testbed -am package </dev/null 2>&1 | tee "$log" | show_progress; then

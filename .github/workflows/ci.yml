@@ -52,7 +52,13 @@ jobs:
       options: --privileged --init
     steps:
       - name: Install Git and Maven
-        run: apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates git maven
+        env:
+          MAVEN: 3.10.3 # Debian's is too old
+        run: |
+          apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git
+          curl -fsSL -o /tmp/maven.tar.gz "https://archive.apache.org/dist/maven/maven-3/$MAVEN/binaries/apache-maven-$MAVEN-bin.tar.gz"
+          tar -xzf /tmp/maven.tar.gz -C /opt
+          ln -s "/opt/apache-maven-$MAVEN/bin/mvn" /usr/local/bin/mvn
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # the tests of upgrades build released commits
@@ -65,7 +71,7 @@ jobs:
           java-version: "25"
           cache: maven
       - name: Link the JDK to where the scripts look for it
-        run: ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25
+        run: mkdir -p /usr/lib/jvm && ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

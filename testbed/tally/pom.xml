@@ -11,7 +11,7 @@
   </parent>
   <artifactId>tally</artifactId>
   <name>tally</name>
-  <description>The last line of the build, which counts the tests and simulation seeds; and the tests of .ci/parts and .mvn/javac.</description>
+  <description>The last line of the build, which counts the tests and simulation seeds; and the tests of .ci/parts.</description>
 
   <properties>
     <ark.tally.phase>verify</ark.tally.phase>

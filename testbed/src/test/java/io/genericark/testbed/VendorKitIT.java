@@ -99,8 +99,7 @@ class VendorKitIT {
                                 dist));
         writeProgram(
                 "mvn",
-                "unset JAVA_HOME; PATH=${PATH#*:} JAVA25_HOME='%s' exec env mvn -B -Dmaven.repo.local='%s'"
-                        .formatted(java, repository));
+                "PATH=${PATH#*:} JAVA_HOME='%s' exec env mvn -B -Dmaven.repo.local='%s'".formatted(java, repository));
         for (var tool : List.of("keytool", "jarsigner")) {
             writeProgram(tool, "exec '%s/bin/%s'".formatted(java, tool));
         }

@@ -45,6 +45,21 @@ class VoterSetTest {
         }
     }
 
+    /** Ratis 3.3.1 stores the first voters in {@code raft-meta.bootstrap}, and refuses to start with others. */
+    @Test
+    void aFounderThatStoppedBeforeTheFirstElectionStartsWithOtherSettings() throws Exception {
+        try (Trio trio = Trio.stopped(root, NO_SNAPSHOT)) {
+            PeerId founder = trio.ids().getFirst();
+            trio.start(founder);
+            trio.stop(founder);
+
+            trio.prefer(trio.ids().getLast());
+            trio.startAll();
+
+            assertThat(trio.submit(founder, "first")).isEqualTo("1");
+        }
+    }
+
     @Test
     void aFourthPeerReceivesTheLogVotesAndIsReachedWhereItMovesTo() throws Exception {
         try (Trio trio = Trio.started(root, NO_SNAPSHOT)) {

@@ -13,7 +13,7 @@
     <ark.version>@ARK_VERSION@</ark.version>
     <!-- plugin-api as part of an installation; for another place: mvn -Dark.repository=file:///some/maven -->
     <ark.repository>@REPOSITORY@</ark.repository>
-    <pf4j.version>3.15.0</pf4j.version>
+    <pf4j.version>3.16.1</pf4j.version>
   </properties>
 
   <repositories>
@@ -43,7 +43,7 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>5.14.4</version>
+      <version>5.14.5</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -56,17 +56,21 @@
 
   <build>
     <plugins>
-      <!-- compiles and tests with an installed JDK 25 or later, whichever Java runs Maven -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
         <executions>
           <execution>
-            <id>install-a-JDK-25-or-set-JAVA_HOME-to-one</id>
-            <goals><goal>select-jdk-toolchain</goal></goals>
+            <goals><goal>enforce</goal></goals>
             <configuration>
-              <version>[25,)</version>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>A kit is built by JDK 25, but Maven runs on Java ${java.version}. Next: install a JDK 25, and set JAVA_HOME to it.</message>
+                </requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -86,12 +90,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <configuration>
           <archive>
             <manifestEntries>
