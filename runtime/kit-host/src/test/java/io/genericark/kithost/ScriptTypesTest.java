@@ -138,8 +138,8 @@ class ScriptTypesTest {
         return sample.replaceAll("([(,]\\s*)ctx(\\s*[,)])", "$1/** @type {ark.Context} */ ctx$2")
                 .replaceAll("(?m)^(export )?(function|const) (quickCheck|deepCheck)\\b", "/** @returns {any} */\n$0")
                 .replaceAll(
-                        "(?m)^export (?:function|const) (plan|preflight)\\b",
-                        "/** @type {NonNullable<ark.Module['$1']>} */\n$0")
+                        "(?m)^export function (plan|preflight)\\b",
+                        "/** @returns {ReturnType<NonNullable<ark.Module['$1']>>} */\n$0")
                 .replaceAll("(?m)^(export )?const kit =", "/** @type {ark.Kit} */\n$0");
     }
 
