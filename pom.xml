@@ -52,7 +52,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <config.version>1.4.10</config.version>
     <errorprone.version>2.54.0</errorprone.version>
-    <graalvm.version>25.2.4</graalvm.version><!-- the last with Python 3.12; 3.13 lacks modules that users' kits may import, such as telnetlib -->
+    <graalvm.version>25.0.3</graalvm.version><!-- later GraalPy lacks what users' kits may call: some hashes from 25.2, and modules such as telnetlib from 25.3 -->
     <ipaddress.version>5.6.2</ipaddress.version>
     <jackson.version>3.3.1</jackson.version>
     <jgrapht.version>1.5.3</jgrapht.version>
