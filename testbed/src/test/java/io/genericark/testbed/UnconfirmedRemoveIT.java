@@ -53,7 +53,9 @@ class UnconfirmedRemoveIT {
                     .contains("shop may still run on node-a");
             assertThat(directory.resolve("shop.node-b")).doesNotExist();
 
-            assertThat(node.ark("restore", "blind")).contains("said healthy before");
+            // The next check ends the warning of the restore, so a slow shell shows only the problem that remains.
+            assertThat(node.ark("restore", "blind")).contains("said healthy");
+            assertThat(node.ark("history", "events")).contains("said healthy before");
             assertThat(node.ark("switchover", "blind", "--to", "node-b", "--yes"))
                     .contains("blind is in service on node-b");
             awaitAnswer(node, "status", "the check of blind is not proven");
