@@ -104,7 +104,7 @@ public record Placement(
         var names = new TreeSet<>(next.keySet());
         names.addAll(inForce.keySet());
         names.removeIf(name -> Objects.equals(next.get(name), inForce.get(name)));
-        return Collections.unmodifiableSortedSet(names);
+        return names;
     }
 
     public Placement placed(NodeId node, long nodeIncarnation, long newEpoch, Message why, long atMillis) {

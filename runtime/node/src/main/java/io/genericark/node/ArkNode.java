@@ -43,9 +43,9 @@ import io.genericark.node.replica.Replicas;
 import io.genericark.timing.DelayHistory;
 import io.genericark.timing.DelayMeter;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -152,7 +152,9 @@ public final class ArkNode implements AutoCloseable {
 
     private void restartForLog() {
         var why = Message.of(
-                MessageId.RESTARTING_FOR_LOG, node.self(), TimeUnit.NANOSECONDS.toSeconds(LogRestarts.AFTER_NANOS));
+                MessageId.RESTARTING_FOR_LOG,
+                node.self(),
+                Duration.ofNanos(LogRestarts.AFTER_NANOS).toSeconds());
         LOG.warn("{}", MessageCatalogue.numbered(why));
         end(new NodeExit(NodeExit.Kind.LOG_STALLED, why.text()));
     }

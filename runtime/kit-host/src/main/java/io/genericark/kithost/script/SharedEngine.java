@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedEngine {
     private final String language;
+
+    @SuppressWarnings("UndefinedEquals") // a pool equals only itself
     private final Set<Queue<?>> pools = Collections.newSetFromMap(new WeakHashMap<>());
+
     private final Set<Context> open = ConcurrentHashMap.newKeySet();
     private final Object starting = new Object(); // a start takes seconds, and a new use must not wait for it
     private volatile @Nullable Engine engine;
