@@ -55,7 +55,7 @@ class UnconfirmedRemoveIT {
 
             // The next check ends the warning of the restore, so a slow shell shows only the problem that remains.
             assertThat(node.ark("restore", "blind")).contains("said healthy");
-            assertThat(node.ark("history", "events")).contains("said healthy before");
+            awaitAnswer(node, "history events", "said healthy before");
             assertThat(node.ark("switchover", "blind", "--to", "node-b", "--yes"))
                     .contains("blind is in service on node-b");
             awaitAnswer(node, "status", "the check of blind is not proven");

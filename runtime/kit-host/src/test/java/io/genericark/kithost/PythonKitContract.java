@@ -207,7 +207,6 @@ abstract class PythonKitContract {
         assertThat(host.ready().kits())
                 .extracting(kit -> kit.descriptor().name())
                 .filteredOn(name -> !name.equals("tasks")) // on a busy machine, GraalPy needs a second try for asyncio
-                .filteredOn(name -> !name.equals("library")) // only GraalPythonKitTest has it
                 .containsExactly("checks", "exec", "later", "loops", "module", "throwing");
         assertThat(host.ready().refused())
                 .extracting(RefusedFile::reason)
