@@ -50,7 +50,7 @@
     <aws.version>2.40.2</aws.version><!-- AWS releases the modules together; this is the last release whose directconnect resolves -->
     <aws-jackson.version>2.61.10</aws-jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <config.version>1.4.10</config.version>
+    <config.version>1.4.9</config.version><!-- 1.4.10 refuses files that the releases accept, such as those with a semicolon after a list -->
     <errorprone.version>2.54.0</errorprone.version>
     <graalvm.version>25.0.3</graalvm.version><!-- later GraalPy lacks what users' kits may call: some hashes from 25.2, and modules such as telnetlib from 25.3 -->
     <ipaddress.version>5.6.2</ipaddress.version>

@@ -43,6 +43,17 @@ class HoconFileTest {
         assertThat(config.getInt("inner.x")).isEqualTo(4);
     }
 
+    /** The releases have accepted such files, so an update of the library must too. */
+    @Test
+    void aSemicolonAfterAListOrAnObjectIsIgnored() throws IOException {
+        write("main.conf", "disks = [\"/\"];\nlog = { level = info };\n");
+
+        Config config = HoconFile.parse(directory.resolve("main.conf")).resolve();
+
+        assertThat(config.getStringList("disks")).containsExactly("/");
+        assertThat(config.getString("log.level")).isEqualTo("info");
+    }
+
     @Test
     void whatIsWrongInAnIncludedFileIsToldWithItsName() throws IOException {
         write("main.conf", "include \"other.conf\"");
