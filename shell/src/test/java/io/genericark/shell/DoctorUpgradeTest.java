@@ -73,6 +73,16 @@ class DoctorUpgradeTest extends WithWebService {
         assertThat(ark("doctor").out()).contains("the kit of marker").doesNotContain("the upgrade affects");
     }
 
+    @Test
+    void aNodeThatHasJustStartedSaysThatItsKitsAreNotExaminedYet() {
+        var note = "the kits of node-b have not been examined";
+        assertThat(ark("doctor").out()).doesNotContain(note);
+
+        cluster.kits = new KitList(List.of(), List.of(), List.of());
+
+        assertThat(ark("doctor").out()).containsOnlyOnce(note);
+    }
+
     private static Parameter agent(String name, String documentedDefault) {
         return new Parameter(name, "TEXT", false, documentedDefault, "", List.of(), true);
     }

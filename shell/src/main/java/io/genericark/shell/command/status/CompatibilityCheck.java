@@ -5,6 +5,7 @@ import io.genericark.admin.AdminReply.KitList;
 import io.genericark.admin.AdminReply.Parameter;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.NodeId;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
@@ -39,11 +40,29 @@ final class CompatibilityCheck {
         this.describeAgent = describeAgent;
     }
 
-    List<ProblemRow> warnings() {
+    /** @param self the node that has listed the kits */
+    List<ProblemRow> warnings(NodeId self) {
+        return Stream.concat(unexamined(self), ofResources()).toList();
+    }
+
+    /** Right after an upgrade, the kit-host is still starting. No warnings would then look like kits without flaws. */
+    private Stream<ProblemRow> unexamined(NodeId self) {
+        var hasResources = state.resources().values().stream()
+                .anyMatch(resource -> resource.priorities().containsKey(self));
+        return hasResources && kits.names().isEmpty()
+                ? Stream.of(ProblemRow.of(
+                        self.value(),
+                        Diagnostic.warning(
+                                Message.of("the kits of {} have not been examined", self),
+                                Message.of("its kit-host has not loaded them yet"),
+                                Message.of("in a minute, run ark doctor again"))))
+                : Stream.empty();
+    }
+
+    private Stream<ProblemRow> ofResources() {
         return state.resources().values().stream()
                 .flatMap(resource -> Stream.concat(ofKitFile(resource), sinceVersion04(resource))
-                        .map(found -> ProblemRow.of(resource.tag().value(), found)))
-                .toList();
+                        .map(found -> ProblemRow.of(resource.tag().value(), found)));
     }
 
     private Stream<Diagnostic> ofKitFile(Resource resource) {

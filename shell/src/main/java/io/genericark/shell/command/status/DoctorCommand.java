@@ -198,7 +198,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         }
         if (!aws && node.isLocal(snapshot)) {
             machine.addAll(
-                    new CompatibilityCheck(snapshot.state(), ark().node().kits(), ark().node()::kitsFor).warnings());
+                    new CompatibilityCheck(snapshot.state(), ark().node().kits(), ark().node()::kitsFor).warnings(on));
         }
         var earlier = PreflightIssue.of(snapshot).stream()
                 .filter(issue -> issue.node().equals(on) ? fresh.isEmpty() : !node.isGiven())
