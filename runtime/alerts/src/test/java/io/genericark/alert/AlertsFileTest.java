@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AlertsFileTest {
     @TempDir
@@ -77,6 +78,32 @@ class AlertsFileTest {
         assertThatThrownBy(() -> read("destinations = [\n" + destination.replace('\'', '"') + "\n]"))
                 .isInstanceOf(ConfigRefusedException.class)
                 .hasMessageContainingAll("alerts.conf:2: error: ", what, next);
+    }
+
+    /** These errors reach the status of every node, and so a support bundle. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "destinations = [{ type = webhook, url = 'https://a.b/TOKEN' }] 'x'",
+                "destinations = [{ type = webhook, url 'https://a.b/TOKEN' }]",
+                "destinations = [{ type = webhook, url = [] 'https://a.b/TOKEN' }]",
+                "x = 'x', destinations = [{ type = webhook, url = 'https://a.b/TOKEN' }] ${x}",
+                "destinations = [{ type = webhook, url = ['https://a.b/TOKEN'] }]",
+                "destinations = [{ type = snmp, host = x, community = [TOKEN] }]",
+                "destinations = ['https://a.b/TOKEN']",
+                "destinations = 'https://a.b/TOKEN'",
+            })
+    void anErrorNamesItsLineAndQuotesNoSecret(String text) {
+        assertThatThrownBy(() -> read(text.replace('\'', '"')))
+                .isInstanceOf(ConfigRefusedException.class)
+                .hasMessageContaining("alerts.conf:1: error: ")
+                .hasMessageNotContaining("TOKEN");
+    }
+
+    @Test
+    void aVariableThatIsNotSetIsNamed() {
+        assertThatThrownBy(() -> read("destinations = [{ type = webhook, url = ${ARK_NO_SUCH_HOOK} }]"))
+                .hasMessageContaining("${ARK_NO_SUCH_HOOK}");
     }
 
     @Test

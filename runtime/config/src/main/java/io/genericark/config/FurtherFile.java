@@ -42,10 +42,17 @@ public final class FurtherFile {
             findings.error(
                     e.origin() == null ? file.toString() : Findings.where(e.origin()),
                     Message.of("the file is not valid HOCON"),
-                    Message.of(e),
+                    reason(e),
                     Message.of("fix this line; text with '@', ':' or '//' must be in double quotes"));
         }
         throw new ConfigRefusedException(file.toString(), findings.all());
+    }
+
+    /** The parser's messages quote the values around an error. Those can be secrets, and the status of every node shows the reason. */
+    private static Message reason(ConfigException e) {
+        return e instanceof ConfigException.UnresolvedSubstitution
+                ? Message.of(e)
+                : Message.of("a bracket, comma, quote or equals sign is probably missing or misplaced");
     }
 
     /** Every key that is not in {@code known} is an error that suggests the one that was probably meant. */
