@@ -125,6 +125,6 @@ class KitsIT {
         var known = state.nodes().get(node);
         var report = known == null ? null : state.kits().reported(node, known.incarnation());
         var found = report == null ? null : report.kits().get(kit);
-        return found == null ? Optional.empty() : Optional.of(found.hash());
+        return found == null ? Optional.empty() : Optional.of(found.shownHash());
     }
 }
