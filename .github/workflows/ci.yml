@@ -54,9 +54,11 @@ jobs:
       - name: Install Git and Maven
         env:
           MAVEN: 3.10.3 # Debian's is too old
+          SHA512: 7d3df2acfb4fd2a6e0e2bd19509e336484cc7c205e6c26bdba4cf5656a6513ee64d97e8de0350eb484b8e905c9b4b0058b9a14086293fed788599b593a3c16ff
         run: |
           apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git
           curl -fsSL -o /tmp/maven.tar.gz "https://archive.apache.org/dist/maven/maven-3/$MAVEN/binaries/apache-maven-$MAVEN-bin.tar.gz"
+          echo "$SHA512  /tmp/maven.tar.gz" | sha512sum --check
           tar -xzf /tmp/maven.tar.gz -C /opt
           ln -s "/opt/apache-maven-$MAVEN/bin/mvn" /usr/local/bin/mvn
       - uses: actions/checkout@v4
