@@ -1,7 +1,7 @@
 package io.genericark.kithost;
 
 import static io.genericark.kitclient.protocol.KitAction.RESTORE;
-import static io.genericark.testing.Prerequisites.requireProgram;
+import static io.genericark.testing.Prerequisites.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,9 +64,17 @@ class NodeComparisonTest {
         }
     }
 
+    private static String nodeVersion() throws IOException {
+        Process shell = new ProcessBuilder("sh", "-c", "node --version")
+                .redirectErrorStream(true)
+                .start();
+        return new String(shell.getInputStream().readAllBytes(), UTF_8).strip();
+    }
+
     @BeforeAll
     void runNodeAndStartHost(@TempDir Path directory) throws IOException, InterruptedException {
-        requireProgram("node", "nodejs");
+        String version = nodeVersion();
+        require(version.startsWith("v26."), "install Node.js 26 from nodejs.org; node --version printed: " + version);
         server = new WebServer();
         other = new WebServer();
         String shared = SHARED.formatted(
