@@ -214,6 +214,13 @@ class ReportTest extends WithWebService {
                 .contains("1969-12");
     }
 
+    @Test
+    void theColumnsOfEarlierReleasesKeepTheirPositions() {
+        assertThat(ark("report --month -o csv").out())
+                .startsWith("format,cluster,month,fromMillis,untilMillis,services,"
+                        + "interruptions,stopsAndStarts,rehearsals,caveats,protection\n");
+    }
+
     @ParameterizedTest
     @CsvSource({"November, is not a month", "2026-13, is not a month", "2999-01, has not begun"})
     void aWrongMonthIsRefused(String month, String why) {

@@ -36,18 +36,18 @@ public record MonthReport(
         long fromMillis,
         long untilMillis,
         List<Service> services,
-        List<ProtectionTime> protection,
         List<OperationRow> interruptions,
         List<OperationRow> stopsAndStarts,
         List<Rehearsals> rehearsals,
-        List<Message> caveats) {
+        List<Message> caveats,
+        List<ProtectionTime> protection) {
     public MonthReport {
         services = List.copyOf(services);
-        protection = List.copyOf(protection);
         interruptions = List.copyOf(interruptions);
         stopsAndStarts = List.copyOf(stopsAndStarts);
         rehearsals = List.copyOf(rehearsals);
         caveats = List.copyOf(caveats);
+        protection = List.copyOf(protection);
     }
 
     /**
@@ -98,14 +98,14 @@ public record MonthReport(
                 byService.entrySet().stream()
                         .map(each -> service(each.getKey(), each.getValue(), from, until))
                         .toList(),
-                ProtectionTime.of(snapshot.state(), periods, from, until),
                 interruptions,
                 rows.stream().filter(MonthReport::isStopOrStart).toList(),
                 new TreeMap<>(days)
                         .entrySet().stream()
                                 .map(each -> rehearsals(each.getKey(), each.getValue(), month))
                                 .toList(),
-                Stream.concat(caveats.stream(), stopped(snapshot, until)).toList());
+                Stream.concat(caveats.stream(), stopped(snapshot, until)).toList(),
+                ProtectionTime.of(snapshot.state(), periods, from, until));
     }
 
     /** The services that are still stopped: without a word, their figures would say that they were never down. */
