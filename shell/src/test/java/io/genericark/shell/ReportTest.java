@@ -215,7 +215,7 @@ class ReportTest extends WithWebService {
     }
 
     @Test
-    void theColumnsOfEarlierReleasesKeepTheirPositions() {
+    void theColumnsOfRelease060KeepTheirPositions() {
         assertThat(ark("report --month -o csv").out())
                 .startsWith("format,cluster,month,fromMillis,untilMillis,services,"
                         + "interruptions,stopsAndStarts,rehearsals,caveats,protection\n");
