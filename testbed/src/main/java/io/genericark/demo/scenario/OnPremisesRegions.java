@@ -35,7 +35,7 @@ final class OnPremisesRegions implements Scenario {
 
     @Override
     public String settings() {
-        return "ark.timing.profile = wan\n";
+        return "ark.timing.profile = ec2\n";
     }
 
     @Override

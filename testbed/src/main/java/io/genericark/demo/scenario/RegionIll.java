@@ -29,7 +29,7 @@ final class RegionIll implements Scenario {
 
     @Override
     public String settings() {
-        return "ark.timing.profile = wan\n";
+        return "ark.timing.profile = ec2\n";
     }
 
     @Override
