@@ -6,7 +6,6 @@ import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.api.LetGoStep;
 import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
 import io.genericark.api.StandbyCheck;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -58,9 +56,6 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
     private final BlockDevices devices;
     private final DetachmentClock detachments;
 
-    /** The tags whose last remove has failed, and has registered steps. */
-    private final Set<String> blocked = ConcurrentHashMap.newKeySet();
-
     /** The constructor that the runtime calls. */
     public EbsVolumeKit() {
         this(new AwsNode(), new BlockDevices(Path.of("/")), Thread::sleep, System::nanoTime);
@@ -79,20 +74,6 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
     }
 
     /**
-     * Only a completed stop discards the steps of a failed remove. After a cancelled move they would fail at the next loss of the lease,
-     * and the guard would reset the machine. A kit cannot withdraw steps, only replace them.
-     */
-    @Override
-    protected void beforeRestore(KitContext ctx) throws KitException {
-        if (blocked.contains(ctx.tag())) {
-            if (!(devices.find(ctx.parameters().text("volume")) instanceof Disk.Absent)) {
-                ctx.letGo(LetGoStep.of("/bin/true"));
-            }
-            blocked.remove(ctx.tag());
-        }
-    }
-
-    /**
      * Fails while the kernel uses the volume, or may, so that no node takes it from under a file system. The failure of an external kit holds the
      * move up only with a release step that fails, too. Otherwise it succeeds even without AWS, and well before its timeout.
      */
@@ -101,9 +82,7 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
         String volume = ctx.parameters().text("volume");
         try {
             requireUnused(volume);
-            blocked.remove(ctx.tag());
         } catch (KitException e) {
-            blocked.add(ctx.tag());
             devices.stepsThatFailWhileInUse(volume).forEach(ctx::letGo);
             throw e;
         }

@@ -308,30 +308,6 @@ final class EbsVolumeKitTest {
     }
 
     @Test
-    void theRestoreAfterACancelledMoveReplacesTheStepOfTheFailedRemove() throws KitException {
-        kit.restore(zone.action());
-        zone.machine.mount(1);
-        assertThatThrownBy(() -> kit.remove(zone.action())).isInstanceOf(KitException.class);
-
-        ContractContext restore = zone.action();
-        kit.restore(restore);
-        assertThat(restore.letGoSteps()).containsExactly(LetGoStep.of("/bin/true"));
-    }
-
-    @Test
-    void theRestoreAfterACompletedStopRegistersNoStep() throws KitException {
-        kit.restore(zone.action());
-        zone.machine.mount(1);
-        assertThatThrownBy(() -> kit.remove(zone.action())).isInstanceOf(KitException.class);
-        zone.machine.unmount();
-        kit.remove(zone.action());
-
-        ContractContext restore = zone.action();
-        kit.restore(restore);
-        assertThat(restore.letGoSteps()).isEmpty();
-    }
-
-    @Test
     void aMountFromAnEarlierAttachmentPreventsTheNextOne() throws KitException {
         kit.restore(zone.action());
         zone.machine.mount(1);

@@ -230,12 +230,8 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         }
     }
 
-    /** Called at the start of each restore, before anything is read. */
-    protected void beforeRestore(KitContext ctx) throws KitException {}
-
     @Override
     public final void restore(KitContext ctx) throws KitException {
-        beforeRestore(ctx);
         unread.remove(ctx.tag());
         boolean isUntouched = ctx.parameters().asTexts().equals(inPlace.remove(ctx.tag())) && ctx.isUntouched();
         boolean isInPlace = isUntouched || needsNoChange(ctx);

@@ -1,6 +1,7 @@
 package io.genericark.kithost;
 
 import static io.genericark.kitclient.protocol.KitAction.QUICK_CHECK;
+import static io.genericark.kitclient.protocol.KitAction.REMOVE;
 import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -220,6 +221,35 @@ class ForcedStopTest {
         var steps = host.release().read();
         assertThat(steps).containsOnlyKeys("managed", "timed", "quick");
         steps.forEach((kit, saved) -> assertThat(saved.declaredMillis()).as(kit).isEqualTo(times.get(kit)));
+    }
+
+    @Test
+    void theStepOfAnExternalKitsFailedRemoveEndsWithItsNextRestoreEvenInAnotherKitHost() throws IOException {
+        files.file("volume.js", """
+        export const kit = { type: 'external' };
+        export const restore = () => {}, quickCheck = () => true;
+        export function remove(ctx) { ctx.letGo(['/bin/false']); throw new Error('still in use'); }
+        """);
+        start("volume", Map.of());
+        assertThat(host.run("volume", REMOVE, "volume", "", OWNED).outcome()).isNotEqualTo(Outcome.OK);
+        assertThat(host.release().read()).containsOnlyKeys("volume");
+        host.close();
+        host = new HostUnderTest(directory);
+
+        assertThat(start("volume", Map.of()).forcedStop().millis()).isZero();
+        assertThat(host.release().read()).isEmpty();
+    }
+
+    @Test
+    void anExternalKitKeepsTheStepThatItsRestoreRegisters() throws IOException {
+        files.file("lamp.js", """
+        export const kit = { type: 'external' };
+        export const restore = (ctx) => ctx.letGo(['/bin/true']), quickCheck = () => true;
+        """);
+        start("lamp", Map.of());
+        start("lamp", Map.of());
+
+        assertThat(host.release().read()).containsOnlyKeys("lamp");
     }
 
     @Test

@@ -37,8 +37,14 @@ import java.util.Set;
 record ForcedStops(ReleaseFiles files, RecoveryKit kit, ActionRequest request) {
     private static final Duration SCRIPT_STEP = Duration.ofSeconds(10);
 
-    /** Call it before a restore. A remove may well fail for a start that the guard has cut short, so the start counts as a process. */
+    /**
+     * Call it before a restore. A remove may well fail for a start that the guard has cut short, so the start counts as a process.
+     * An external kit begins without steps: one that a failed remove has left would outlive the cancelled stop, and reset the machine.
+     */
     void beforeStart() throws IOException {
+        if (ServiceType.declaredBy(kit.abilities()) == ServiceType.EXTERNAL) {
+            files.remove(request.tag());
+        }
         register(isUndeclared(), Optional.empty());
     }
 
