@@ -51,7 +51,7 @@
     <config.version>1.4.10</config.version>
     <errorprone.version>2.54.0</errorprone.version>
     <graalvm.version>25.5.5.0.3</graalvm.version>
-    <httpclient.version>5.6.5</httpclient.version>
+    <httpclient.version>5.7</httpclient.version>
     <ipaddress.version>5.6.2</ipaddress.version>
     <jackson.version>3.3.1</jackson.version>
     <jgrapht.version>1.5.3</jgrapht.version>
