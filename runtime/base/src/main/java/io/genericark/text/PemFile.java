@@ -23,6 +23,11 @@ import java.util.regex.Pattern;
  */
 public final class PemFile {
     private static final long LARGEST_BYTES = 1 << 20;
+    private static final Pattern BOUNDARY = Pattern.compile("(BEGIN|END) CERTIFICATE(?! REQUEST)");
+
+    private static final class IncompleteException extends CertificateException {
+        private static final long serialVersionUID = 1;
+    }
 
     private PemFile() {}
 
@@ -34,14 +39,20 @@ public final class PemFile {
                 throw new IOException(file + " has no certificate");
             }
             return all;
+        } catch (IncompleteException e) {
+            throw new IOException(file + " has an incomplete certificate", e);
         } catch (CertificateException e) {
             throw new IOException(file + " is not a certificate in PEM or DER", e);
         }
     }
 
-    /** The certificates in PEM text, or in DER. */
+    /** All certificates in PEM text, or in DER. One that has lost its first or last line is an error. */
     public static List<X509Certificate> certificates(byte[] content) throws CertificateException {
         var blocks = certificateBlocks(content);
+        var boundaries = BOUNDARY.matcher(new String(content, StandardCharsets.US_ASCII));
+        if (boundaries.results().count() != 2L * blocks.size()) {
+            throw new IncompleteException();
+        }
         var all = new ArrayList<X509Certificate>();
         for (var encoded : blocks.isEmpty() ? List.of(content) : blocks) {
             CertificateFactory.getInstance("X.509")
