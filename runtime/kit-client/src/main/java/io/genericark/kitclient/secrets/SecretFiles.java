@@ -20,7 +20,7 @@ public record SecretFiles(Path directory) {
     private static final int MAX_BYTES = 64 * 1024;
 
     /**
-     * Reads a secret, without a line break at its end.
+     * Reads a secret, without the line break and the blank lines at its end. Spaces in its last line stay: a password may end with one.
      *
      * @throws KitException of kind DENIED: what is wrong with the file and how to fix it, never its content
      */
@@ -31,7 +31,7 @@ public record SecretFiles(Path directory) {
         Path file = directory.resolve(name);
         try {
             requireOurs(name, file);
-            String text = TextFile.decode(file, Files.readAllBytes(file)).replaceFirst("\\R$", "");
+            String text = TextFile.decode(file, Files.readAllBytes(file)).replaceFirst("\\R\\s*\\z", "");
             if (text.isEmpty()) {
                 throw refused(name, file + " is empty", "write the secret into it");
             }
