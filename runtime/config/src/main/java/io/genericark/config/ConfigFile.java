@@ -52,6 +52,7 @@ public final class ConfigFile {
         Config written = parse(file, findings);
         Config resolved = resolve(file, written, findings);
         new KnownKeys(REFERENCE.root(), findings).check(resolved.root());
+        ForeignQuotes.check(resolved, findings);
         Path directory = file.toAbsolutePath().resolveSibling("");
         Values values = new Values(resolved, written.resolveWith(resolved).root(), directory, findings);
         ArkConfig config = read(file.toAbsolutePath(), values);

@@ -73,6 +73,21 @@ class ConfigFileTest {
     }
 
     @Test
+    void aValueInQuotesThatHoconTakesForTextIsNamed() throws Exception {
+        var loaded = load(GOOD + """
+                ark.node.state-dir = '/var/lib/ark'
+                ark.health.disks = [/srv, “/data”]
+                ark.cluster.name = "the shop's 'blue' side"
+                """);
+
+        assertThat(loaded.warnings())
+                .extracting(problem -> problem.toString().lines().findFirst().orElseThrow())
+                .containsExactly(
+                        file + ":11: warning: the quotes in ark.health.disks are part of its value",
+                        file + ":10: warning: the quotes in ark.node.state-dir are part of its value");
+    }
+
+    @Test
     void theTextHasEveryKeyAndReadsBackAsTheSameConfiguration() throws Exception {
         ArkConfig config = ConfigFile.load(Files.writeString(file, GOOD + "ark.timing.lease = 4s"))
                 .config();
