@@ -1,5 +1,5 @@
-# Calls the scripts that CONTRIBUTING.md describes: the shards of .ci/run for each change, and the parts of level 3 each night.
-# They need root on Debian 12, and make network namespaces and control groups.
+# Calls the scripts that CONTRIBUTING.md describes: for each change, the shards of .ci/run and the parts of level 3 that it touches;
+# each night, all parts. They need root on Debian 12, and make network namespaces and control groups.
 name: CI
 
 on:
@@ -21,22 +21,25 @@ jobs:
   list:
     runs-on: ubuntu-latest
     outputs:
-      script: ${{ steps.list.outputs.script }}
       pieces: ${{ steps.list.outputs.pieces }}
     steps:
-      - uses: actions/checkout@v4
-      - name: List the shards, or the parts of level 3
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+      - name: List the shards and the parts of level 3
         id: list
         shell: bash
         env:
           PART: ${{ inputs.part }}
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
         run: |
           case $GITHUB_EVENT_NAME in
-            push | pull_request) script=run pieces=$(.ci/run --list) ;;
-            *) script=part pieces=${PART:-$(.ci/part)} ;;
+            push | pull_request) shards=$(.ci/run --list) && parts=$(.ci/part --touched "$BASE..HEAD") || exit ;;
+            *) shards='' parts=${PART:-$(.ci/part)} ;;
           esac
-          echo "script=$script" >>"$GITHUB_OUTPUT"
-          echo "pieces=$(jq --null-input --raw-input --compact-output '[inputs]' <<<"$pieces")" >>"$GITHUB_OUTPUT"
+          pieces=$(jq --null-input --compact-output --arg run "$shards" --arg part "$parts" \
+            '$ARGS.named | to_entries | map({script: .key, piece: (.value | split("\n")[])})')
+          echo "pieces=$pieces" >>"$GITHUB_OUTPUT"
 
   test:
     name: ${{ matrix.piece }}
@@ -44,7 +47,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        piece: ${{ fromJSON(needs.list.outputs.pieces) }}
+        include: ${{ fromJSON(needs.list.outputs.pieces) }}
     runs-on: ubuntu-latest
     timeout-minutes: 75
     container:
@@ -61,25 +64,25 @@ jobs:
           echo "$SHA512  /tmp/maven.tar.gz" | sha512sum --check
           tar -xzf /tmp/maven.tar.gz -C /opt
           ln -s "/opt/apache-maven-$MAVEN/bin/mvn" /usr/local/bin/mvn
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the tests of upgrades build released commits
       # The runner's user owns both directories. Git refuses such a checkout, and the user of .ci/bare can write only what root owns.
       - name: Give the checkout and the home directory to root
         run: chown -R root "$GITHUB_WORKSPACE" "$HOME"
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
           cache: maven
       - name: Link the JDK to where the scripts look for it
         run: mkdir -p /usr/lib/jvm && ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - name: Run it
         env:
-          SCRIPT: ${{ needs.list.outputs.script }}
+          SCRIPT: ${{ matrix.script }}
           PIECE: ${{ matrix.piece }}
         run: .ci/"$SCRIPT" "$PIECE"
