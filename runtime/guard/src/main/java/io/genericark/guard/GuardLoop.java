@@ -59,6 +59,9 @@ final class GuardLoop {
     /** The size of a clock jump that the node saw first, and that the lease therefore allows for already. */
     private long nodeKnewMillis;
 
+    /** The clock jumps that have frozen the services. The machine may have been paused for so long. */
+    private long pausedNanos;
+
     /** Whether the services are frozen. Meanwhile {@link #leaseNanos} is the end of the wait for a lease. */
     private boolean isFrozen;
     /** The last wake, if there was a lease then: from there on, any delay uses up release time, also one outside the wait. */
@@ -139,13 +142,16 @@ final class GuardLoop {
         long jumpMillis = clockJump.poll().orElse(0);
         long jumpNanos = Math.max(0, jumpMillis - nodeKnewMillis) * 1_000_000;
         nodeKnewMillis = Math.max(0, nodeKnewMillis - jumpMillis);
-        if (jumpNanos == 0 || leaseNanos == NO_LEASE || isFrozen || now() >= leaseNanos) {
+        if (jumpNanos == 0 || leaseNanos == NO_LEASE) {
             return;
         }
-        if (leaseNanos - jumpNanos > now()) {
+        if (!isFrozen && leaseNanos - jumpNanos > now()) {
             leaseNanos -= jumpNanos;
             around.answers().accept(new Answer.Shortened());
-        } else {
+            return;
+        }
+        pausedNanos += jumpNanos;
+        if (now() < leaseNanos) {
             freeze();
         }
     }
@@ -226,6 +232,7 @@ final class GuardLoop {
             thaw();
             deadline.cancel();
             leaseNanos = until;
+            pausedNanos = 0;
             nodeKnewMillis = Math.max(0, -unknownMillis);
             isAllThere = true;
             isLeftRunning = false;
@@ -247,7 +254,7 @@ final class GuardLoop {
     }
 
     private void setDeadline(long leaseEndNanos) {
-        around.release().expectAllSteps();
+        around.release().leaseEnded(Math.min(leaseEndNanos, now()) - pausedNanos);
         deadline.set(leaseEndNanos, now());
     }
 

@@ -107,12 +107,16 @@ public final class Release {
         return runs.underWay();
     }
 
-    /** From now on, each step is {@link #unfinished} until it succeeds. */
-    public void expectAllSteps() {
-        runs.forgetSuccesses();
+    /**
+     * From now on, each step is {@link #unfinished} until it succeeds.
+     *
+     * @param atNanos the earliest instant at which other nodes may have seen the lease end
+     */
+    public void leaseEnded(long atNanos) {
+        runs.leaseEnded(atNanos);
     }
 
-    /** The steps that have not succeeded since {@link #expectAllSteps}, by resource. Does not wait for the disk. */
+    /** The steps that have not succeeded since {@link #leaseEnded}, by resource. Does not wait for the disk. */
     public Map<String, ReleaseSteps> unfinished() {
         SortedMap<String, ReleaseSteps> steps = files.held().steps();
         steps.keySet().removeIf(runs::hasSucceeded);

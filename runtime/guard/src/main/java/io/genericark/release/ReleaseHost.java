@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,12 +39,12 @@ public final class ReleaseHost {
 
     private @Nullable Session session;
 
-    /** When the time of each step ends, counted from its first attempt in this release. */
-    private final Map<Path, Long> dueNanos = new ConcurrentHashMap<>();
+    /** Long ago until it is known: steps that an earlier guard has left may belong to a service that runs elsewhere by now. */
+    private volatile long leaseEndNanos = Long.MIN_VALUE;
 
-    /** A lease has ended, so each step has its whole time again. */
-    void beginRelease() {
-        dueNanos.clear();
+    /** Other nodes count the time of each step from this instant, and so does the gate of its kit. */
+    void leaseEnded(long atNanos) {
+        leaseEndNanos = atNanos;
     }
 
     /**
@@ -67,10 +66,7 @@ public final class ReleaseHost {
             throws InterruptedException {
         long now = Boottime.nanos();
         long millis = step.hasProcesses() ? allowedMillis * 4 / 5 : limitMillis;
-        var order = new Order(
-                step,
-                now + millis * 1_000_000,
-                dueNanos.computeIfAbsent(step.request(), _ -> now + allowedMillis * 1_000_000));
+        var order = new Order(step, now + millis * 1_000_000, leaseEndNanos + allowedMillis * 1_000_000);
         String unanswered;
         try {
             Report end = ask(order, millis, log);

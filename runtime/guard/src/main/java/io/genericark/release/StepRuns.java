@@ -94,14 +94,14 @@ final class StepRuns {
         run.end.complete(new End(failures, Boottime.nanos()));
     }
 
-    /** Whether a run of this resource has succeeded since {@link #forgetSuccesses}. */
+    /** Whether a run of this resource has succeeded since {@link #leaseEnded}. */
     boolean hasSucceeded(String tag) {
         return succeeded.contains(tag);
     }
 
-    void forgetSuccesses() {
+    void leaseEnded(long atNanos) {
         succeeded.clear();
-        host.beginRelease();
+        host.leaseEnded(atNanos);
     }
 
     /** The resources whose steps are still running, with their commands. */

@@ -10,6 +10,7 @@ import io.genericark.api.Ownership;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.process.Boottime;
 import io.genericark.release.FailedRelease;
 import io.genericark.release.HeldFiles;
 import io.genericark.release.Release;
@@ -77,15 +78,15 @@ class ForcedStopTest {
 
     /** Kills the kit-host, too. */
     private List<FailedRelease> releaseAll() throws IOException {
-        return releaseAll(RELEASE_MILLIS);
+        return releaseAll(Boottime.nanos());
     }
 
-    private List<FailedRelease> releaseAll(long releaseMillis) throws IOException {
+    private List<FailedRelease> releaseAll(long leaseEndNanos) throws IOException {
         var held = new HeldFiles(host.release());
         held.refresh(); // a release does not wait for a slow disk
-        return new Release(held, _ -> {})
-                .all(Optional.of(host.guard), releaseMillis)
-                .left();
+        var release = new Release(held, _ -> {});
+        release.leaseEnded(leaseEndNanos);
+        return release.all(Optional.of(host.guard), RELEASE_MILLIS).left();
     }
 
     @Test
@@ -178,15 +179,16 @@ class ForcedStopTest {
     }
 
     @Test
-    void aRemoveThatRunsAfterItsTimeFindsTheGateClosed() throws IOException {
+    void aRemoveThatBeginsAfterItsTimeFindsTheGateClosed() throws IOException {
         files.file("record.js", """
-        export const kit = { timeouts: { release: '1ms' } };
         export const restore = (ctx) => ctx.exec(['touch', '%1$s']), quickCheck = () => true;
         export function remove(ctx) { ctx.gate(); return ctx.exec(['rm', '%1$s']); }
         """.formatted(running("record")));
         start("record", Map.of());
 
-        assertThat(releaseAll(1)).anyMatch(failed -> failed.toString().contains("lease has expired"));
+        // as when a virtual machine wakes from a pause
+        assertThat(releaseAll(Boottime.nanos() - 2 * RELEASE_MILLIS * 1_000_000))
+                .anyMatch(failed -> failed.toString().contains("lease has expired"));
         assertThat(running("record")).exists();
     }
 
