@@ -115,6 +115,7 @@ public final class FormatLevels {
             new NewProperty(9, Command.ReportNode.class, "strays", new TreeSet<>()),
             new NewProperty(9, ClusterNode.class, "localChecks", new TreeSet<>()),
             new NewProperty(9, Command.ReportNode.class, "localChecks", new TreeSet<>()),
+            new NewProperty(11, ClusterNode.class, "endsQuorum", false),
             new NewProperty(8, Command.SetMode.class, "drain", Drain.SAFE),
             new NewProperty(8, FailoverPolicy.class, "failedStop", FailedStop.BLOCK),
             new NewProperty(7, Reconfiguration.class, "stopped", false),

@@ -18,6 +18,7 @@ public enum MessageId {
     NODE_REJOINED(1101, "{} joined after a restart"),
     NODE_STOPPING(1102, "{} is stopping"),
     NODE_STOPPING_UNPROTECTED(1102, "{} is stopping, and its services keep running"),
+    NODE_ENDS_QUORUM(1102, "{} is stopping, and the other nodes have no quorum without it. All services stop first"),
     NODE_STOPPED_CLEANLY(1103, "{} stopped cleanly"),
     NODE_WAS_STOPPED(1103, "{} was stopped"),
     NODE_IS_SUSPECTED(1104, "{} is suspected"),

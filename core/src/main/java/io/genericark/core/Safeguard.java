@@ -154,6 +154,8 @@ public enum Safeguard {
     FAILURE_PREVENTS_SWITCHBACK,
     /** A stop of the cluster remembers the node of each hierarchy. */
     STOP_REMEMBERS_OWNER,
+    /** A node whose stop ends the quorum keeps its vote until all services have stopped. */
+    SERVICES_STOP_BEFORE_QUORUM_ENDS,
     /** An operator can call off a release that is blocked. */
     BLOCKED_RELEASE_RETURNS,
     /** The owner then continues under a new epoch, so that a late report of that release does not count for the next one. */

@@ -14,6 +14,7 @@ import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.QuorumEnd;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -228,7 +229,7 @@ final class ServiceOperations {
         if (now.phase() != Phase.RELEASING) {
             return now.epoch() == before.epoch() ? OperationKind.RECOVERY : OperationKind.FAILOVER;
         }
-        if (after.isStopped()) {
+        if (after.isStopped() || QuorumEnd.announcedBy(after).isPresent()) {
             return OperationKind.SWITCHOVER;
         }
         if (owner.equals(now.next())) {

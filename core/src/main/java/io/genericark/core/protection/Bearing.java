@@ -152,6 +152,7 @@ enum Bearing {
                     NODE_REJOINED,
                     NODE_STOPPING,
                     NODE_STOPPING_UNPROTECTED,
+                    NODE_ENDS_QUORUM,
                     NODE_STOPPED_CLEANLY,
                     NODE_WAS_STOPPED,
                     NODE_IS_SUSPECTED,

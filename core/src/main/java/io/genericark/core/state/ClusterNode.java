@@ -29,6 +29,7 @@ import java.util.TreeSet;
  * @param drain {@code SAFE} unless it is drained by force
  * @param strays the resources that run there outside of the cluster, as its standby checks have found
  * @param localChecks as a node of 0.7.0 has reported them; no rule reads them
+ * @param endsQuorum whether its stop leaves the others without a majority; see {@link QuorumEnd}
  */
 @RecordBuilder
 public record ClusterNode(
@@ -47,7 +48,8 @@ public record ClusterNode(
         NodeMode afterStandby,
         Drain drain,
         SortedSet<Tag> strays,
-        SortedSet<Tag> localChecks)
+        SortedSet<Tag> localChecks,
+        boolean endsQuorum)
         implements ClusterNodeBuilder.With {
 
     public ClusterNode {
@@ -75,7 +77,8 @@ public record ClusterNode(
                 NodeMode.ONLINE,
                 Drain.SAFE,
                 new TreeSet<>(),
-                new TreeSet<>());
+                new TreeSet<>(),
+                false);
     }
 
     /** True when exactly this incarnation may act. */
@@ -103,6 +106,7 @@ public record ClusterNode(
                 .cause(why)
                 .sinceMillis(atMillis)
                 .health(health.restarted())
+                .endsQuorum(false)
                 .build();
     }
 

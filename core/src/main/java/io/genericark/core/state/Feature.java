@@ -143,6 +143,8 @@ public enum Feature {
     CHANGES_TOGETHER(11),
     /** Owners report how long their release steps may take, and the next owner waits for that. */
     AWAITED_RELEASE_STEPS(11),
+    /** All services stop in order before the stop of a node ends the quorum ({@link QuorumEnd}). */
+    ORDERLY_QUORUM_END(11),
     ;
 
     /** The newest format level that this version knows. A cluster below it has not finished its upgrade. */

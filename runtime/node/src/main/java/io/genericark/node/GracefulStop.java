@@ -2,6 +2,7 @@ package io.genericark.node;
 
 import io.genericark.core.node.LocalState;
 import io.genericark.core.resource.Action;
+import io.genericark.core.state.QuorumEnd;
 import io.genericark.systemd.ServiceManager;
 import io.genericark.systemd.Systemctl;
 import java.time.Duration;
@@ -72,9 +73,11 @@ record GracefulStop(ServiceManager manager, Systemctl systemctl) {
         LOG.warn("resources have not moved within {} s; releasing them", waited.toSeconds());
     }
 
-    /** Whether the node is removing a resource or waits for its turn to reboot. Each action has a timeout of its own. */
+    /** Whether the node removes a resource, waits until others have, or waits for its turn to reboot. Each action has a timeout of its own. */
     private static boolean isBusy(ArkNode node) {
         return node.rebootTurn().waitsFor().isPresent()
+                || QuorumEnd.holdsBack(
+                        node.snapshot().state(), node.snapshot().view().self())
                 || node.snapshot().view().locals().values().stream()
                         .anyMatch(local -> local.state() instanceof LocalState.Stopping
                                 || (local.running() != null && local.running().action() == Action.REMOVE));

@@ -14,6 +14,7 @@ import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.QuorumEnd;
 import java.util.Objects;
 
 /** When a drain that is not forced stops a service, all releases are finished on a copy of the state. No service may be left without a node. */
@@ -77,7 +78,8 @@ final class DrainStrandsNothing implements Invariant {
                 && (command instanceof Command.SetMode
                         || command instanceof Command.EndMode
                         || !(command instanceof Command.OperatorCommand))
-                && !state.isStopped();
+                && !state.isStopped()
+                && QuorumEnd.announcedBy(state).isEmpty();
     }
 
     private static ClusterState finished(World world, ClusterState start) {

@@ -18,6 +18,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.QuorumEnd;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -75,7 +76,11 @@ final class HealthyServicesStay implements Invariant {
             case Command.BeginLeave c when c.node().equals(owner.id) -> true;
             case Command.GiveUp c when members.contains(c.tag()) -> true; // judged when it was proposed
             case Command.Batch c -> c.commands().stream().anyMatch(each -> isAsked(each, before, after, tag, owner));
-            default -> after.isStopped() || wasAsked(before, after, tag, owner.id) || isByPolicy(after, tag, owner.id);
+            default ->
+                after.isStopped()
+                        || QuorumEnd.announcedBy(after).isPresent()
+                        || wasAsked(before, after, tag, owner.id)
+                        || isByPolicy(after, tag, owner.id);
         };
     }
 

@@ -37,6 +37,7 @@ final class Invariants {
                 new DrainStrandsNothing(),
                 new FailuresOutlastTime(),
                 new StartsWhereItRan(),
+                new QuorumEndsInOrder(),
                 new UnprotectedStays(),
                 new ShutsOnlyLostNodesDown(),
                 new ConfirmedOffIsOff(),

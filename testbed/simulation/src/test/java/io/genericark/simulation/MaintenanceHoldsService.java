@@ -13,6 +13,7 @@ import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.QuorumEnd;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -55,6 +56,7 @@ final class MaintenanceHoldsService implements Invariant {
             }
             var stops = was.phase() == Phase.PLACED
                     && is.phase() == Phase.RELEASING
+                    && QuorumEnd.announcedBy(after).isEmpty()
                     && after.node(Objects.requireNonNull(owner)).presence() == MembershipState.JOINED;
             var home = lastOwners.get(tag);
             var moves = is.phase() == Phase.PLACED

@@ -189,6 +189,7 @@ final class Mutation {
                     DRAIN_STRANDS_NOTHING,
                     FAILURE_PREVENTS_SWITCHBACK,
                     STOP_REMEMBERS_OWNER,
+                    SERVICES_STOP_BEFORE_QUORUM_ENDS,
                     BLOCKED_RELEASE_RETURNS -> plan.only(Map.of(), 5_000);
             case RETURN_HAS_NEW_EPOCH ->
                 plan.small(2, Timing.DEFAULT)

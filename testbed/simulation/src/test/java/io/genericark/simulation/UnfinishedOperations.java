@@ -35,6 +35,7 @@ final class UnfinishedOperations {
             Safeguard.DRAIN_STRANDS_NOTHING,
             Safeguard.FAILURE_PREVENTS_SWITCHBACK,
             Safeguard.STOP_REMEMBERS_OWNER,
+            Safeguard.SERVICES_STOP_BEFORE_QUORUM_ENDS,
             Safeguard.BLOCKED_RELEASE_RETURNS);
 
     private static final long STREAM = 0x756E6669;

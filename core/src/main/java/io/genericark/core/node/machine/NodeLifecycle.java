@@ -26,6 +26,7 @@ import io.genericark.core.rules.releases.UnreleasedResources;
 import io.genericark.core.rules.services.UnprotectedServices;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.QuorumEnd;
 import java.util.ArrayList;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -177,7 +178,9 @@ final class NodeLifecycle {
             UnprotectedStop.proposeReleased(step, UnprotectedStop.removed(step));
         } else if (step.activity == Activity.UNPROTECTED && step.ownsAnyHierarchy()) {
             UnprotectedStop.releaseNeverStarted(step);
-        } else if (!step.ownsAnyHierarchy() && !Elections.isAnswerDue(step.cluster, node)) {
+        } else if (!step.ownsAnyHierarchy()
+                && !Elections.isAnswerDue(step.cluster, node)
+                && !QuorumEnd.holdsBack(step.cluster, step.self)) {
             StoreLease.beginHandOver(step);
             if (StoreLease.mayLeave(step)) {
                 step.ask(new Command.Leave(step.self, step.incarnation));

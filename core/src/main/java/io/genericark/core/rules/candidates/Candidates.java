@@ -16,6 +16,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.HealthVerdict;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;
+import io.genericark.core.state.QuorumEnd;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -165,6 +166,9 @@ public final class Candidates {
         };
         if (absence != null) {
             return new Obstacle(Kind.AWAY, absence);
+        }
+        if (QuorumEnd.announcedBy(state).isPresent()) {
+            return new Obstacle(Kind.AWAY, Message.of("too few nodes run for a quorum"));
         }
         if (!modes.contains(node.mode())) {
             return new Obstacle(

@@ -14,7 +14,7 @@ public record Obstacle(Kind kind, Message why) {
         /** The node is a witness, or does not exist. */
         RUNS_NO_SERVICES,
         CLUSTER_STOPPED,
-        /** The node has not joined, is stopping, has stopped or is lost. */
+        /** The node has not joined, is stopping, has stopped or is lost, or its quorum is ending. */
         AWAY,
         /** The node is drained or in maintenance. */
         WITHDRAWN,

@@ -23,6 +23,7 @@ import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.QuorumEnd;
 import io.genericark.core.state.SignOfLife;
 import io.genericark.core.state.Suspicion;
 import java.util.List;
@@ -106,11 +107,29 @@ public final class Membership {
             throw RejectedException.because("{} still owns a hierarchy", leave.node());
         }
         Fences.requireIdle(tx, leave.node(), leave.incarnation());
+        if (QuorumEnd.holdsBack(tx.before, leave.node())) {
+            throw RejectedException.stale("the services of the other nodes are still stopping");
+        }
+        if (endsQuorum(tx, node)) {
+
+            node = node.withEndsQuorum(true);
+            tx.node(node);
+            if (QuorumEnd.holdsBack(tx.state(), leave.node())) {
+                tx.warning(leave.node(), MessageId.NODE_ENDS_QUORUM, leave.node());
+                return;
+            }
+        }
         var why = Message.of(MessageId.NODE_STOPPED_CLEANLY, leave.node());
         tx.node(node.with(MembershipState.LEFT, why, tx.atMillis).withProblems(List.of()));
         tx.forgetStatuses(leave.node());
         PreflightCommands.forget(tx, leave.node());
         tx.addEvent(Severity.INFO, leave.node(), why);
+    }
+
+    private static boolean endsQuorum(ClusterTransaction tx, ClusterNode node) {
+        return tx.has(Feature.ORDERLY_QUORUM_END)
+                && tx.keeps(Safeguard.SERVICES_STOP_BEFORE_QUORUM_ENDS)
+                && QuorumEnd.follows(tx.before, node.id());
     }
 
     public static void suspect(ClusterTransaction tx, Command.Suspect s) {

@@ -33,6 +33,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.QuorumEnd;
 import java.util.ArrayList;
 import java.util.Objects;
 import java.util.Optional;
@@ -53,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * PLACED     current    nothing wanted, or the owner is leaving       RELEASING
  * PLACED     current    it is drained, and another node can take it   RELEASING ({@link Drains})
  * PLACED     current    the cluster is stopped                        RELEASING, and then no node is a candidate
+ * PLACED     current    the stop of a node ends the quorum            the same ({@link QuorumEnd})
  * PLACED     current    its neighbours have changed                   RELEASING ({@link ColocationConstraints})
  * PLACED     current    it is sick, and a healthy node can take it    RELEASING towards that one ({@link Handovers})
  * PLACED     current    a better node has returned                    RELEASING towards it ({@link AutomaticSwitchback})
@@ -145,6 +147,7 @@ public final class PlacementScheduler {
             return;
         }
         var owner = tx.node(Objects.requireNonNull(placement.owner()));
+        var quorumEnder = QuorumEnd.announcedBy(tx.state());
         if (!hierarchy.isAnyWanted(tx.resources)) {
             release(tx, hierarchy, null, Message.of("a stop was requested"));
         } else if (tx.reconfiguration.stopped()) {
@@ -154,6 +157,8 @@ public final class PlacementScheduler {
             }
             var keeper = returns || Maintenance.includes(tx, hierarchy, owner.id()) ? owner.id() : null;
             release(tx, hierarchy, keeper, Message.of("the cluster was stopped"));
+        } else if (quorumEnder.isPresent()) {
+            release(tx, hierarchy, owner.id(), Message.of("the quorum ends with the stop of {}", quorumEnder.get()));
         } else if (!PlannedMoves.maybeAdvanceRequest(tx, hierarchy) && !maybeMove(tx, hierarchy, owner)) {
             PlannedMoves.forget(tx, hierarchy);
         }

@@ -1,0 +1,44 @@
+package io.genericark.core.state;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.placement.Phase;
+import java.util.Optional;
+
+/**
+ * The planned end of the quorum: a node stops, and the others are no majority without it. Their leases would run out, and a forced stop
+ * drops cached data. So that node first {@linkplain ClusterNode#endsQuorum announces} the end, and keeps its vote until all services have
+ * stopped in order. Nothing is placed until enough nodes have joined again.
+ */
+public final class QuorumEnd {
+    private QuorumEnd() {}
+
+    /** Whether the nodes that go on are no majority without this one. The store counts as a voter. */
+    public static boolean follows(ClusterState state, NodeId leaving) {
+        var staying = state.nodes().values().stream()
+                .filter(node -> !node.id().equals(leaving) && node.presence().mayAct() && !node.endsQuorum())
+                .count();
+        return staying > 0 && staying + (state.store() == null ? 0 : 1) < state.majority();
+    }
+
+    /** The node that has announced the end, as long as no other has made up for it. */
+    public static Optional<NodeId> announcedBy(ClusterState state) {
+        for (var node : state.nodes().values()) {
+            if (node.endsQuorum() && follows(state, node.id())) {
+                return Optional.of(node.id());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether this node keeps its vote for a service that is still stopping. A blocked stop would never end. */
+    public static boolean holdsBack(ClusterState state, NodeId node) {
+        var known = state.nodes().get(node);
+        return known != null
+                && known.endsQuorum()
+                && follows(state, node)
+                && state.placements().values().stream()
+                        .anyMatch(placement -> placement.phase() == Phase.PLACED
+                                || (placement.phase() == Phase.RELEASING
+                                        && placement.release().blocked().isEmpty()));
+    }
+}
