@@ -53,7 +53,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
  */
 public abstract class FaultsContract {
 
-    private static final String KIT_KEY = "AKIATESTTESTTESTTEST";
+    static final String KIT_KEY = "AKIATESTTESTTESTTEST";
     /** A long time that is still less than a call may take here. */
     private static final Duration LONG = Duration.ofMinutes(1);
 
@@ -64,7 +64,7 @@ public abstract class FaultsContract {
     private static final Duration SHORT = Duration.ofMillis(500);
 
     /** What the cluster gives a restore while another candidate has not been tried. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final String OTHER_REGION = "eu-west-1";
 
@@ -429,7 +429,7 @@ public abstract class FaultsContract {
         });
     }
 
-    private void simulate(long seed, SimulatedNode.Scenario scenario) throws Exception {
+    final void simulate(long seed, SimulatedNode.Scenario scenario) throws Exception {
         try (var node = new SimulatedNode(aws.sim(), seed, this::kit, parameters)) {
             skipped = node::now;
             node.run(scenario);

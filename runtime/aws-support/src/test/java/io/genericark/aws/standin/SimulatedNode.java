@@ -1,6 +1,7 @@
 package io.genericark.aws.standin;
 
 import io.genericark.api.ContractContext;
+import io.genericark.api.Health;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.MovePreparation;
@@ -22,6 +23,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
@@ -90,15 +95,53 @@ final class SimulatedNode implements AutoCloseable {
     }
 
     Ending restore(Ownership.Cause cause, UnaryOperator<ContractContext> facts) throws KitException {
-        var owners = new Ownership(Optional.of("node-a"), Optional.of("node-b"), Optional.empty(), cause);
-        return perform(facts.apply(context().owned(owners)), kit::restore);
+        return perform(facts.apply(owner(cause)), kit::restore);
+    }
+
+    /** A regular check of the owner, and the repair of what it finds. */
+    Health checkAndRepair() throws KitException {
+        var health = new AtomicReference<Health>();
+        Duration timeout = kit.descriptor().timeouts().quickCheck();
+        succeed(perform(afterFailover(), timeout, ctx -> health.set(kit.quickCheck(ctx))));
+        if (health.get() instanceof Health.Drifted) {
+            succeed(perform(afterFailover(), kit::recover));
+        }
+        return Objects.requireNonNull(health.get());
+    }
+
+    void sleep(Duration duration) throws InterruptedException {
+        time.sleep(duration);
+    }
+
+    /** Makes calls with other clients than the kit's after this time, whatever the kit is doing then. */
+    Future<?> later(Duration delay, Runnable calls) {
+        var task = new FutureTask<>(() -> {
+            time.sleep(delay);
+            return time.outside(Executors.callable(calls, true));
+        });
+        time.newThread(task).start();
+        return task;
     }
 
     void remove() throws KitException {
-        Optional<KitException> failure = perform(context(), kit::remove).failure();
+        succeed(perform(context(), kit::remove));
+    }
+
+    private static void succeed(Ending ending) throws KitException {
+        Optional<KitException> failure = ending.failure();
         if (failure.isPresent()) {
             throw failure.get();
         }
+    }
+
+    private ContractContext afterFailover() throws KitException {
+        return owner(Ownership.Cause.FAILOVER);
+    }
+
+    private ContractContext owner(Ownership.Cause cause) throws KitException {
+        return context()
+                .on("node-a")
+                .owned(new Ownership(Optional.of("node-a"), Optional.of("node-b"), Optional.empty(), cause));
     }
 
     private ContractContext context() throws KitException {
@@ -106,8 +149,11 @@ final class SimulatedNode implements AutoCloseable {
     }
 
     private Ending perform(ContractContext fixed, Action action) {
+        return perform(fixed, kit.descriptor().timeouts().restore(), action);
+    }
+
+    private Ending perform(ContractContext fixed, Duration timeout, Action action) {
         long begun = time.nanos();
-        Duration timeout = kit.descriptor().timeouts().restore();
         KitContext ctx = (KitContext) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {KitContext.class},
