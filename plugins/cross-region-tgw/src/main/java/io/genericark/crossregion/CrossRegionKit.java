@@ -177,7 +177,8 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
         return new AccessObserver(
                         seen,
                         calls(ctx),
-                        where -> node.directConnect(settings.node(), endpoints, where.region(), where.role()))
+                        where -> node.directConnect(
+                                settings.node(), endpoints, where.region(), where.role(), CallBounds.of(ctx)))
                 .read(kinds, ctx.timeLeft().dividedBy(2));
     }
 

@@ -58,7 +58,11 @@ final class RouteSnapshot {
                         seen,
                         calls,
                         where -> node.directConnect(
-                                settings.node(), settings.directConnect(), where.region(), where.role()))
+                                settings.node(),
+                                settings.directConnect(),
+                                where.region(),
+                                where.role(),
+                                CallBounds.of(ctx)))
                 .read(EnumSet.allOf(AccessRules.Kind.class), ctx.timeLeft().dividedBy(2));
         Topology topology = withNodes(seen.topology(), settings.vips(), observed.own(), ctx.node());
         return new Snapshot(

@@ -119,10 +119,13 @@ public final class AwsClients implements AutoCloseable {
     /** The client for calls that change nothing. */
     public <B extends AwsSyncClientBuilder<B, C> & AwsClientBuilder<B, C>, C extends SdkAutoCloseable> C reader(
             Class<C> service, Supplier<B> builder, Place place) {
-        RetryStrategy retries = backoff.apply(AwsRetryStrategy.standardRetryStrategy().toBuilder())
+        return client(new Key(service, place, Use.READ), service, builder, retriesOfReads());
+    }
+
+    private RetryStrategy retriesOfReads() {
+        return backoff.apply(AwsRetryStrategy.standardRetryStrategy().toBuilder())
                 .maxAttempts(READ_ATTEMPTS)
                 .build();
-        return client(new Key(service, place, Use.READ), service, builder, retries);
     }
 
     /** The client for calls that change something. */
@@ -137,13 +140,17 @@ public final class AwsClients implements AutoCloseable {
         return client(new Key(service, place, Use.DRY_RUN), service, builder, AwsRetryStrategy.doNotRetry());
     }
 
-    KmsApi kms(Place place) {
-        return new KmsApi(new JsonApi(JsonApi.Service.KMS, http, credentialsOf(place), place));
+    KmsApi kms(Place place, CallBounds bounds) {
+        return new KmsApi(json(JsonApi.Service.KMS, place, bounds));
     }
 
     /** Direct Connect at a place. */
-    public DirectConnectApi directConnect(Place place) {
-        return new DirectConnectApi(new JsonApi(JsonApi.Service.DIRECT_CONNECT, http, credentialsOf(place), place));
+    public DirectConnectApi directConnect(Place place, CallBounds bounds) {
+        return new DirectConnectApi(json(JsonApi.Service.DIRECT_CONNECT, place, bounds));
+    }
+
+    private JsonApi json(JsonApi.Service service, Place place, CallBounds bounds) {
+        return new JsonApi(service, http, credentialsOf(place), place, retriesOfReads(), bounds);
     }
 
     /** The region in which the global services of a region's partition, such as Route 53, are called. */

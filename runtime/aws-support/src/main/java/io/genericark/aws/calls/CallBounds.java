@@ -1,12 +1,16 @@
 package io.genericark.aws.calls;
 
 import io.genericark.api.KitContext;
+import io.genericark.api.KitException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -87,8 +91,28 @@ public final class CallBounds {
 
     /** Sets the timeout of a call that changes nothing. Use it within {@link AwsCall#run(CallBounds, Supplier)}. */
     public Consumer<AwsRequestOverrideConfiguration.Builder> read() {
-        Duration total = shorter(readAttempt.get(), leftForReads());
+        Duration total = readTime();
         return request -> request.apiCallTimeout(total);
+    }
+
+    /** Makes a read without a client of the SDK, under the timeout of {@link #read}. */
+    <R> R timed(Callable<R> read) {
+        Duration total = readTime();
+        Future<R> attempt;
+        try {
+            attempt = Parallel.one(scheduler, total, read);
+        } catch (KitException e) {
+            throw AbortedException.create("the read was cancelled", e);
+        }
+        return switch (attempt.state()) {
+            case SUCCESS -> attempt.resultNow();
+            case FAILED -> throw unchecked(attempt.exceptionNow());
+            case RUNNING, CANCELLED -> throw ApiCallTimeoutException.create(total.toMillis());
+        };
+    }
+
+    private Duration readTime() {
+        return shorter(readAttempt.get(), leftForReads());
     }
 
     /** Repeats a read that has timed out with three times as long, while the action has that time. */
@@ -122,11 +146,15 @@ public final class CallBounds {
             Thread.currentThread().interrupt();
             throw AbortedException.create("the read was cancelled", e);
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e);
+            throw unchecked(Objects.requireNonNull(e.getCause()));
         }
+    }
+
+    private static RuntimeException unchecked(Throwable failure) {
+        if (failure instanceof Error error) {
+            throw error;
+        }
+        return failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
     }
 
     /** The time that reads may take: a little less than the action has, so that the action can say which read timed out. */

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import software.amazon.awssdk.protocols.jsoncore.JsonNode;
 
-/** The call to Direct Connect. It blocks until it is answered, or its virtual thread is interrupted. */
+/** The call to Direct Connect. It blocks as long as its {@link CallBounds} allow. */
 public final class DirectConnectApi {
     private final JsonApi api;
 

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.endpoint.AwsClientEndpointProvider;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
@@ -28,12 +30,24 @@ import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.protocols.jsoncore.JsonNode;
 import software.amazon.awssdk.protocols.jsoncore.JsonWriter;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.api.AcquireInitialTokenRequest;
+import software.amazon.awssdk.retries.api.RefreshRetryTokenRequest;
+import software.amazon.awssdk.retries.api.RefreshRetryTokenResponse;
+import software.amazon.awssdk.retries.api.RetryStrategy;
+import software.amazon.awssdk.retries.api.RetryToken;
+import software.amazon.awssdk.retries.api.TokenAcquisitionFailedException;
 
 /**
- * The reads of a service that speaks AWS's JSON protocol, without the SDK's client for it. Each is sent once, and blocks until it is answered or
- * its virtual thread is interrupted.
+ * The reads of a service that speaks AWS's JSON protocol, without the SDK's client for it. They are repeated and timed as the reads of
+ * such a client are.
  */
-record JsonApi(Service service, SdkHttpClient http, AwsCredentialsProvider credentials, AwsClients.Place place) {
+record JsonApi(
+        Service service,
+        SdkHttpClient http,
+        AwsCredentialsProvider credentials,
+        AwsClients.Place place,
+        RetryStrategy retries,
+        CallBounds bounds) {
 
     /** The names by which the SDK and the protocol know a service. */
     enum Service {
@@ -59,14 +73,39 @@ record JsonApi(Service service, SdkHttpClient http, AwsCredentialsProvider crede
     /** @param what what has failed if it fails */
     <R> R read(String operation, Map<String, String> arguments, String what, Parser<R> parser) throws KitException {
         return AwsCall.read(service.prefix + ":" + operation, place.region(), what)
-                .run(() -> {
-                    try {
-                        return parser.parse(answer(http.prepareRequest(request(operation, arguments))
-                                .call()));
-                    } catch (IOException | UncheckedIOException e) {
-                        throw SdkClientException.create("no answer from " + service.prefix, e);
-                    }
-                });
+                .run(bounds, () -> bounds.timed(() -> retried(() -> attempt(operation, arguments, parser))));
+    }
+
+    private <R> R attempt(String operation, Map<String, String> arguments, Parser<R> parser) {
+        try {
+            return parser.parse(
+                    answer(http.prepareRequest(request(operation, arguments)).call()));
+        } catch (IOException | UncheckedIOException e) {
+            throw SdkClientException.create("no answer from " + service.prefix, e);
+        }
+    }
+
+    /** The strategy decides which failures may pass, and how long to wait. */
+    private <R> R retried(Supplier<R> attempt) throws InterruptedException {
+        RetryToken token = retries.acquireInitialToken(AcquireInitialTokenRequest.create(service.prefix))
+                .token();
+        while (true) {
+            try {
+                return attempt.get();
+            } catch (SdkException failure) {
+                RefreshRetryTokenResponse next;
+                try {
+                    next = retries.refreshRetryToken(RefreshRetryTokenRequest.builder()
+                            .token(token)
+                            .failure(failure)
+                            .build());
+                } catch (TokenAcquisitionFailedException _) {
+                    throw failure;
+                }
+                token = next.token();
+                Thread.sleep(next.delay());
+            }
+        }
     }
 
     /** The endpoint, resolved by the same rules as for a client of the SDK. */

@@ -41,7 +41,7 @@ public record KeyAccess(PolicySimulation iam) {
     }
 
     private Finding check(String arn) throws KitException {
-        KmsApi.Key key = iam.clients().kms(iam.place()).describe(arn);
+        KmsApi.Key key = iam.clients().kms(iam.place(), iam.bounds()).describe(arn);
         if (!key.isEnabled()) {
             return new Finding(
                     Severity.ERROR,
@@ -64,7 +64,7 @@ public record KeyAccess(PolicySimulation iam) {
             return missing; // across accounts, both policies must allow it
         }
         try {
-            return iam.clients().kms(iam.place()).policy(arn).mayAllow(principal)
+            return iam.clients().kms(iam.place(), iam.bounds()).policy(arn).mayAllow(principal)
                     ? undecided("is not simulated")
                     : missing;
         } catch (KitException e) {

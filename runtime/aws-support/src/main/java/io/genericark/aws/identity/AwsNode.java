@@ -121,8 +121,9 @@ public final class AwsNode {
 
     /** Direct Connect, for calls that change nothing. */
     public DirectConnectApi directConnect(
-            NodeSettings settings, Endpoints endpoints, String region, Optional<Role> role) {
-        return clients.directConnect(new AwsClients.Place(region, endpoints.in(region), role, home(settings, region)));
+            NodeSettings settings, Endpoints endpoints, String region, Optional<Role> role, CallBounds bounds) {
+        return clients.directConnect(
+                new AwsClients.Place(region, endpoints.in(region), role, home(settings, region)), bounds);
     }
 
     /** EC2 calls that are all sent as dry runs; see {@link AwsClients#trier}. */

@@ -3,6 +3,7 @@ package io.genericark.aws.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ class KmsApiTest {
     }
 
     private URI endpoint(String region, Optional<URI> given) {
-        return clients.kms(new AwsClients.Place(region, given)).api().endpoint();
+        var bounds = CallBounds.of(() -> Duration.ZERO, Duration.ZERO);
+        return clients.kms(new AwsClients.Place(region, given), bounds).api().endpoint();
     }
 }
