@@ -82,7 +82,8 @@ final class RouteTableFilters {
     private static Optional<String> gateway(RouteTarget target) {
         return switch (target) {
             case RouteTarget.Local local -> Optional.of("local");
-            case RouteTarget.Eni _, RouteTarget.TransitGateway _, RouteTarget.VpcPeering _ -> Optional.empty();
+            case RouteTarget.Eni _, RouteTarget.Nat _, RouteTarget.TransitGateway _, RouteTarget.VpcPeering _ ->
+                Optional.empty();
             case RouteTarget.Firewall firewall -> Optional.of(firewall.id().value());
             case RouteTarget.Gateway gateway -> Optional.of(gateway.id().value());
         };

@@ -53,6 +53,7 @@ final class RouteTableXml {
         switch (target) {
             case RouteTarget.Local local -> call.xml().text("gatewayId", "local");
             case RouteTarget.Firewall firewall -> call.xml().text("gatewayId", firewall);
+            case RouteTarget.Nat nat -> call.xml().text("natGatewayId", nat);
             case RouteTarget.Gateway gateway -> call.xml().text("gatewayId", gateway);
             case RouteTarget.TransitGateway gateway -> call.xml().text("transitGatewayId", gateway);
             case RouteTarget.VpcPeering peering -> call.xml().text("vpcPeeringConnectionId", peering);

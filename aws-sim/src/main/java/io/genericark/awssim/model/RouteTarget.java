@@ -38,6 +38,14 @@ public sealed interface RouteTarget {
         }
     }
 
+    /** A NAT gateway, with the interface from whose subnet and address packets go on. */
+    record Nat(String id, EniId eni) implements RouteTarget {
+        @Override
+        public String toString() {
+            return id;
+        }
+    }
+
     record VpcPeering(VpcPeeringId id) implements RouteTarget {
         @Override
         public String toString() {

@@ -5,12 +5,15 @@ import io.genericark.awssim.model.Cidr;
 import io.genericark.awssim.model.Direction;
 import io.genericark.awssim.model.NetworkAcl;
 import io.genericark.awssim.model.NetworkInterface;
+import io.genericark.awssim.model.ResourceId;
 import io.genericark.awssim.model.ResourceId.PrefixListId;
 import io.genericark.awssim.model.ResourceId.SecurityGroupId;
 import io.genericark.awssim.model.Traffic;
 import io.genericark.awssim.world.PacketResult.Cause;
 import io.genericark.awssim.world.PacketResult.Dropped;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The first packet of a connection and its reply, through route tables, firewalls, network ACLs and security groups. A rule that names a group
@@ -41,14 +44,27 @@ final class ConnectionWalk {
             case Client.OnPremises(var region, var attachment, var _) -> there.from(region, attachment);
         };
         return there.receiver()
-                .flatMap(receiver -> groups(receiver)
-                        .or(() -> acls(there, traffic, address(), server))
-                        .or(() -> reply(receiver, there)))
+                .flatMap(receiver -> there.translation().isPresent()
+                        ? translated(there.translation().get())
+                        : groups(receiver)
+                                .or(() -> acls(there.borders(), traffic, address(), server))
+                                .or(() -> reply(receiver, there.firewalls())))
                 .<PacketResult>map(drop -> new Dropped(drop.cause(), drop.reason(), result.passed()))
                 .orElse(result);
     }
 
     private record Drop(Cause cause, String reason) {}
+
+    /** A NAT gateway opens a connection of its own, and passes the reply on. */
+    private Optional<Drop> translated(PacketWalk.Translation by) {
+        PacketWalk.Receiver nat = by.gateway();
+        Client onwards = new Client.InVpc(nat.region(), nat.eni().id());
+        return sender().flatMap(eni -> groups(client.region(), eni, Direction.EGRESS, server, Optional.empty()))
+                .or(() -> acls(by.borders(), traffic, address(), server))
+                .or(() -> new ConnectionWalk(plane, onwards, server, traffic).open() instanceof Dropped dropped
+                        ? Optional.of(new Drop(dropped.cause(), dropped.reason()))
+                        : reply(nat, by.firewalls()));
+    }
 
     private Optional<NetworkInterface> sender() {
         return client instanceof Client.InVpc(var region, var eni)
@@ -94,8 +110,8 @@ final class ConnectionWalk {
                 : Optional.of(new Drop(Cause.SECURITY_GROUP, "no rule of " + eni.groups() + " allows " + peer));
     }
 
-    private Optional<Drop> acls(PacketWalk walk, Traffic sent, IPAddress from, IPAddress to) {
-        for (PacketWalk.Border border : walk.borders()) {
+    private Optional<Drop> acls(List<PacketWalk.Border> borders, Traffic sent, IPAddress from, IPAddress to) {
+        for (PacketWalk.Border border : borders) {
             NetworkAcl acl =
                     plane.now(border.region()).acls().of(border.subnet()).orElseThrow();
             IPAddress peer = border.direction() == Direction.INGRESS ? from : to;
@@ -116,7 +132,7 @@ final class ConnectionWalk {
                 .anyMatch(network -> network.contains(address()));
     }
 
-    private Optional<Drop> reply(PacketWalk.Receiver receiver, PacketWalk there) {
+    private Optional<Drop> reply(PacketWalk.Receiver receiver, Set<ResourceId> firewalls) {
         PacketWalk back = new PacketWalk(plane, address());
         PacketResult result = back.from(receiver.region(), receiver.eni().subnet());
         boolean arrives = switch (client) {
@@ -126,13 +142,12 @@ final class ConnectionWalk {
                 result instanceof PacketResult.LeavesVpc leaves
                         && (leaves.gateway().equals(attachment) || announcesClient(leaves));
         };
-        if (arrives && !back.firewalls().equals(there.firewalls())) {
+        if (arrives && !back.firewalls().equals(firewalls)) {
             return Optional.of(new Drop(
-                    Cause.ASYMMETRIC_FLOW,
-                    "the request passes " + there.firewalls() + ", the reply " + back.firewalls()));
+                    Cause.ASYMMETRIC_FLOW, "the request passes " + firewalls + ", the reply " + back.firewalls()));
         }
         return arrives
-                ? acls(back, new Traffic(traffic.protocol(), CLIENT_PORT, CLIENT_PORT), server, address())
+                ? acls(back.borders(), new Traffic(traffic.protocol(), CLIENT_PORT, CLIENT_PORT), server, address())
                 : Optional.of(new Drop(Cause.NO_WAY_BACK, "the reply does not arrive: " + result.reason()));
     }
 }

@@ -49,6 +49,11 @@ final class PacketWalk {
     private final Set<ResourceId> firewalls = new HashSet<>();
     private Optional<Receiver> receiver = Optional.empty();
 
+    private Optional<Translation> translation = Optional.empty();
+
+    /** The first NAT gateway on the path, with the borders and firewalls before it. */
+    record Translation(Receiver gateway, List<Border> borders, Set<ResourceId> firewalls) {}
+
     /** The packet leaves or enters a subnet. */
     record Border(String region, SubnetId subnet, Direction direction) {}
 
@@ -75,6 +80,10 @@ final class PacketWalk {
     /** The firewall endpoints that the packet has passed. */
     Set<ResourceId> firewalls() {
         return Set.copyOf(firewalls);
+    }
+
+    Optional<Translation> translation() {
+        return translation;
     }
 
     Optional<Receiver> receiver() {
@@ -116,6 +125,8 @@ final class PacketWalk {
                 through(region, region.interfaces().get(eni.id()), egress(region, subnet), lookup);
             case RouteTarget.Firewall firewall ->
                 inspect(region, subnet, region.firewalls().get(firewall.id()));
+            case RouteTarget.Nat nat ->
+                translate(region, subnet, region.interfaces().get(nat.eni()));
             case RouteTarget.Gateway gateway -> new LeavesVpc(gateway.id(), leads(lookup), List.copyOf(passed));
             case RouteTarget.VpcPeering peering -> toPeer(region, subnet, peering.id());
             case RouteTarget.TransitGateway gateway -> enter(region, subnet, gateway.id());
@@ -129,6 +140,16 @@ final class PacketWalk {
         borders.add(egress(region, from));
         borders.add(new Border(region.name(), own, Direction.INGRESS));
         return from(region.name(), own);
+    }
+
+    /** The packet goes on from the NAT gateway's own subnet. */
+    private PacketResult translate(Region region, Subnet from, NetworkInterface nat) {
+        borders.add(egress(region, from));
+        borders.add(new Border(region.name(), nat.subnet(), Direction.INGRESS));
+        if (translation.isEmpty()) {
+            translation = Optional.of(new Translation(new Receiver(region.name(), nat), borders(), firewalls()));
+        }
+        return from(region.name(), nat.subnet());
     }
 
     /** The state known to the routers, or the current state for a VPC that they do not know yet. */
@@ -172,11 +193,22 @@ final class PacketWalk {
             return new PacketResult.AtResolver(resolver.get(), eni.id() + " has " + to, List.copyOf(passed));
         }
         Optional<Instance> instance = region.runningInstanceBehind(eni.id());
+        if (isNatGateway(region, eni)) {
+            deliver(from, region, eni);
+            return dropped(Cause.NOT_RUNNING, eni.id() + " is a NAT gateway's, which takes only replies");
+        }
         if (instance.isEmpty()) {
             return dropped(Cause.NOT_RUNNING, "no running instance is behind " + eni.id());
         }
         deliver(from, region, eni);
         return new Delivered(instance.get().id(), eni.id(), eni.id() + " has " + to, List.copyOf(passed));
+    }
+
+    private static boolean isNatGateway(Region region, NetworkInterface eni) {
+        return region.routeTables().all().stream()
+                .flatMap(table -> table.routes().stream())
+                .anyMatch(route -> route.target() instanceof RouteTarget.Nat nat
+                        && nat.eni().equals(eni.id()));
     }
 
     private PacketResult through(Region region, NetworkInterface eni, Border from, Lookup lookup) {

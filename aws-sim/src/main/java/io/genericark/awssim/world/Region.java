@@ -463,6 +463,7 @@ public final class Region {
                 gateways.find(gateway.id())
                         .filter(g -> table.vpc().equals(g.attachedTo()))
                         .isPresent();
+            case RouteTarget.Nat nat -> interfaces.find(nat.eni()).isPresent();
             case RouteTarget.Firewall firewall -> firewalls.find(firewall.id()).isPresent();
             case RouteTarget.VpcPeering peering ->
                 vpcPeering().beyond(peering.id(), table.vpc()).isPresent();

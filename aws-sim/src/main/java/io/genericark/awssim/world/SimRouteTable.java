@@ -78,7 +78,7 @@ public record SimRouteTable(SimVpc vpc, RouteTableId id) {
         return region().read(r -> r.routeTables().get(id));
     }
 
-    private SimRouteTable route(String destination, RouteTarget target) {
+    public SimRouteTable route(String destination, RouteTarget target) {
         region().change(r -> {
             r.routing().create(id, Cidr.of(destination), target);
             return id;

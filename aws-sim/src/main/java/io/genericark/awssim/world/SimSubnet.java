@@ -6,6 +6,7 @@ import io.genericark.awssim.model.ResourceId;
 import io.genericark.awssim.model.ResourceId.EniId;
 import io.genericark.awssim.model.ResourceId.NetworkAclId;
 import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.RouteTarget;
 import io.genericark.awssim.model.Tags;
 import io.genericark.awssim.world.operations.InstanceOperations.Launch;
 import java.util.List;
@@ -37,6 +38,11 @@ public record SimSubnet(SimVpc vpc, SubnetId id) {
     /** A firewall endpoint in this subnet. */
     public ResourceId.FirewallEndpointId firewall() {
         return region().change(r -> r.networking().createFirewall(id).id());
+    }
+
+    /** A NAT gateway in this subnet. */
+    public RouteTarget.Nat natGateway() {
+        return region().change(r -> r.networking().createNatGateway(id));
     }
 
     /** Gives it a new network ACL with these entries, which denies everything else. */

@@ -94,6 +94,28 @@ class IsolationTest {
     }
 
     @Test
+    @DisplayName("create-missing opens no way through an egress VPC that sends the VIP straight back")
+    void backFromEgress() {
+        Sketch sketch = new Sketch()
+                .region("a")
+                .node("a", "a2")
+                .spoke("a", "dev", 20)
+                .spoke("a", "egress", 22)
+                .associate("tgw-rtb-a", "tgw-attach-egress")
+                .route("tgw-rtb-a", "10.1.0.0/16", "tgw-attach-a")
+                .route("tgw-rtb-a", ANY, "tgw-attach-egress")
+                .route("rtb-egress", ANY, "nat-1")
+                .route("rtb-egress", "10.0.0.0/8", "tgw-a")
+                .segment("a", "tgw-rtb-dev", "tgw-attach-dev")
+                .route("tgw-rtb-dev", ANY, "tgw-attach-egress")
+                .route("tgw-rtb-dev", "10.1.0.0/16", "!");
+        Move move = Move.of(sketch, "eni-a", Scope.all(Missing.CREATE));
+
+        assertThat(move.writes()).containsExactly("rtb-a eni-a");
+        assertThat(move.findings()).anyMatch(it -> it.contains("gets no route in tgw-rtb-a: it would admit vpc-dev,"));
+    }
+
+    @Test
     @DisplayName("a table that include-tables lists follows the VIP although it is isolated, and its clients are ok")
     void listedTable() {
         Set<TableId> all = Stream.of("rtb-a", "rtb-dr", "tgw-rtb-a", "tgw-rtb-partner")

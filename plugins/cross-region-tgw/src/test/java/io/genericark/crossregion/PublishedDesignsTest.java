@@ -3,6 +3,7 @@ package io.genericark.crossregion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.KitException;
+import io.genericark.aws.vip.walk.WalkJson;
 import io.genericark.aws.vip.walk.WalkText;
 import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
 import io.genericark.awssim.model.SourceDestCheck;
@@ -16,6 +17,7 @@ import io.genericark.awssim.world.SimTransitTable;
 import io.genericark.awssim.world.SimVpc;
 import io.genericark.crossregion.SampleNet.Corner;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PublishedDesignsTest extends KitOnSampleNet {
     private static final String ANY = "0.0.0.0/0";
     private static final String CREATE = "create-missing=true";
+    private static final String REGIONS = "regions=ap-northeast-1,ap-northeast-3";
     private static final String OFFICE = "192.168.0.0/16";
 
     private final AwsWorld world = aws.sim().world();
@@ -53,6 +56,10 @@ final class PublishedDesignsTest extends KitOnSampleNet {
                     attachment,
                     subnet.instance("client").client());
         }
+
+        String block() {
+            return "10." + number + ".0.0/16";
+        }
     }
 
     private Corner node(String name, Spoke in) {
@@ -64,18 +71,20 @@ final class PublishedDesignsTest extends KitOnSampleNet {
         return corner;
     }
 
-    /** aws-sim has no NAT gateway, so the subnet of the attachment leads to the internet by itself. */
-    private static TransitAttachmentId egressVpc(SimTransitGateway gateway, int number, List<Spoke> served) {
+    /** An egress VPC as AWS draws it. The subnet of its NAT gateway routes these blocks back to the transit gateway. */
+    private static TransitAttachmentId egressVpc(SimTransitGateway gateway, int number, String... returned) {
         String zone = gateway.region().name() + "a";
         SimVpc vpc = gateway.region().vpc("10." + number + ".0.0/16");
-        var internet = vpc.internetGateway();
-        vpc.mainRouteTable().route(ANY, internet);
-        var ofNat = vpc.routeTable("public")
-                .associate(vpc.subnet("10." + number + ".2.0/24", zone))
-                .route(ANY, internet);
+        SimSubnet ofNat = vpc.subnet("10." + number + ".2.0/24", zone);
+        vpc.mainRouteTable().route(ANY, ofNat.natGateway());
+        var publicTable = vpc.routeTable("public").associate(ofNat).route(ANY, vpc.internetGateway());
         TransitAttachmentId attachment = gateway.attach(vpc, vpc.subnet("10." + number + ".1.0/24", zone));
-        served.forEach(spoke -> ofNat.route("10." + spoke.number() + ".0.0/16", gateway.id()));
+        List.of(returned).forEach(block -> publicTable.route(block, gateway.id()));
         return attachment;
+    }
+
+    private static TransitAttachmentId egressVpc(SimTransitGateway gateway, int number, List<Spoke> served) {
+        return egressVpc(gateway, number, served.stream().map(Spoke::block).toArray(String[]::new));
     }
 
     /** A region of "Centralized outbound routing": the table prod has the nodes and their clients, and dev reaches only the internet. */
@@ -112,7 +121,7 @@ final class PublishedDesignsTest extends KitOnSampleNet {
         }
 
         for (Egress owner : regions) {
-            Run run = on(owner.node(), CREATE, "regions=ap-northeast-1,ap-northeast-3");
+            Run run = on(owner.node(), CREATE, REGIONS);
             run.restore();
 
             assertThat(regions).allMatch(region -> connects(region.app().client(), owner.node()));
@@ -133,7 +142,7 @@ final class PublishedDesignsTest extends KitOnSampleNet {
                 .vpc()
                 .mainRouteTable()
                 .route(VIP, region.node().gateway().id()));
-        Run run = on(a.node(), "regions=ap-northeast-1,ap-northeast-3", "clients=10.0.0.0/15,10.16.0.0/15");
+        Run run = on(a.node(), REGIONS, "clients=10.0.0.0/15,10.16.0.0/15");
         run.restore();
 
         assertThat(run.ctx().warnings()).isNotEmpty().noneMatch(it -> it.contains("exclude-tables"));
@@ -162,6 +171,75 @@ final class PublishedDesignsTest extends KitOnSampleNet {
         }
     }
 
+    /** All but dev share one table, and the NAT gateway returns all private addresses. dev has a table of its own. */
+    private record SharedNat(Corner node, Spoke nodes, Spoke app, Spoke dev, SimTransitTable ofDev) {}
+
+    private SharedNat sharedNat() {
+        SimTransitGateway gateway = world.region("ap-northeast-1").transitGateway("hub");
+        Spoke nodes = Spoke.of(gateway, 1);
+        Spoke app = Spoke.of(gateway, 2);
+        Spoke dev = Spoke.of(gateway, 4);
+        TransitAttachmentId out = egressVpc(gateway, 3, "10.0.0.0/8");
+        gateway.defaultTable().route(ANY, out);
+        SimTransitTable ofDev = gateway.table("dev").associate(dev.attachment()).route(ANY, out);
+        node("b", nodes);
+        return new SharedNat(node("a", nodes), nodes, app, dev, ofDev);
+    }
+
+    @Test
+    @DisplayName(
+            "an isolated network gets no way to the VIP through a shared NAT gateway, and one blackhole lets the others in")
+    void isolatedBehindSharedNat() throws KitException {
+        SharedNat net = sharedNat();
+        net.ofDev().blackhole(net.nodes().block()).blackhole(net.app().block());
+        Run run = on(net.node(), CREATE);
+        run.restore();
+
+        assertThat(connects(net.dev().client(), net.node())).isFalse();
+        assertThat(connects(net.nodes().client(), net.node())).isTrue();
+        assertThat(problems(run))
+                .singleElement()
+                .asString()
+                .contains("it would admit " + net.dev().vpc().id(), "add a blackhole");
+        assertThat(WalkText.verdicts(verify(run, net.node())))
+                .contains("add the blackhole first", blackhole(net.ofDev()));
+
+        net.ofDev().blackhole(VIP);
+        assertServes(net.node(), List.of(net.app().client()), List.of(net.dev().client()));
+    }
+
+    @Test
+    @DisplayName("a network that reaches the node's own address through the NAT gateway holds no route back")
+    void notIsolatedBehindSharedNat() throws KitException {
+        SharedNat net = sharedNat();
+
+        assertServes(net.node(), List.of(net.app().client(), net.dev().client()), List.of());
+        assertThat(WalkText.verdicts(verify(on(net.node()), net.node()))).doesNotContain("EXPOSED");
+    }
+
+    @Test
+    @DisplayName(
+            "if an existing route lets an isolated network in through the NAT gateway, the plan and the walk report it")
+    void exposedBySharedNat() throws KitException {
+        SharedNat net = sharedNat();
+        net.ofDev().blackhole(net.nodes().block());
+        net.node().gateway().defaultTable().route(VIP, net.nodes().attachment());
+        Run run = on(net.node(), CREATE);
+        run.restore();
+
+        assertThat(List.of(net.app().client(), net.dev().client())).allMatch(client -> connects(client, net.node()));
+        assertThat(run.ctx().warnings())
+                .singleElement()
+                .asString()
+                .contains("is reachable from " + net.dev().vpc().id());
+        assertThat(WalkText.verdicts(verify(run, net.node())))
+                .contains("EXPOSED from " + net.dev().vpc().id(), "leaves through nat-", blackhole(net.ofDev()));
+    }
+
+    private static String blackhole(SimTransitTable table) {
+        return table.id() + " --destination-cidr-block " + VIP + " --blackhole";
+    }
+
     @Test
     @DisplayName("the walk says that it has left out the egress VPC, unless clients are named")
     void clientsInEgressVpc() throws KitException {
@@ -173,6 +251,7 @@ final class PublishedDesignsTest extends KitOnSampleNet {
 
         assertThat(WalkText.verdicts(verify(on(owner), owner)))
                 .containsPattern("The egress VPC vpc-\\w+ was not checked");
+        assertThat(WalkJson.of(verify(on(owner), owner))).containsPattern("\"skippedEgressVpcs\":\\[\"vpc-\\w+\"]");
         assertThat(WalkText.verdicts(verify(on(owner, "clients=10.3.2.0/24"), owner)))
                 .contains("LEAVES")
                 .doesNotContain("The egress VPC");
@@ -215,8 +294,86 @@ final class PublishedDesignsTest extends KitOnSampleNet {
         }
     }
 
-    private void assertServes(Corner owner, List<Client> clients, List<Client> isolated) throws KitException {
-        Run run = on(owner, CREATE);
+    /** A region of "Isolated VPCs": the VPCs use the table vpcs, and the office's VPN and the peering use the default table. */
+    private record Isolated(Corner node, SimTransitTable ofVpcs, Spoke nodes, Spoke other, Client.OnPremises office) {}
+
+    private Isolated isolated(String name, String region, int number) {
+        SimTransitGateway gateway = world.region(region).transitGateway(name);
+        TransitAttachmentId vpn = gateway.vpn(OFFICE).id();
+        Spoke nodes = Spoke.of(gateway, number);
+        Spoke other = Spoke.of(gateway, number + 1);
+        SimTransitTable ofVpcs = gateway.table("vpcs").propagate(vpn).associate(other.attachment());
+        return new Isolated(node(name, nodes), ofVpcs, nodes, other, new Client.OnPremises(region, vpn, "192.168.0.7"));
+    }
+
+    @Test
+    @DisplayName(
+            "in isolated VPCs of two regions, the office reaches the VIP by either VPN, and the other VPCs stay out")
+    void isolatedVpcsInTwoRegions() throws KitException {
+        Isolated a = isolated("a", "ap-northeast-1", 0);
+        Isolated b = isolated("b", "ap-northeast-3", 16);
+        TransitAttachmentId peering = a.node().gateway().peer(b.node().gateway());
+        for (Isolated region : List.of(a, b)) {
+            String ofPeer = (region.equals(a) ? b : a).nodes().block();
+            region.node().gateway().defaultTable().route(ofPeer, peering);
+            region.node()
+                    .gateway()
+                    .table("nodes")
+                    .associate(region.nodes().attachment())
+                    .propagate(region.office().attachment())
+                    .route(ofPeer, peering);
+        }
+
+        for (Isolated owner : List.of(a, b, a)) {
+            assertServes(
+                    owner.node(),
+                    List.of(
+                            a.office(),
+                            b.office(),
+                            a.nodes().client(),
+                            b.nodes().client()),
+                    List.of(a.other().client(), b.other().client()),
+                    REGIONS);
+        }
+    }
+
+    @Test
+    @DisplayName("with shared services in two regions, every VPC and the office follow a VIP among those services")
+    void sharedServicesInTwoRegions() throws KitException {
+        Isolated a = isolated("a", "ap-northeast-1", 0);
+        Isolated b = isolated("b", "ap-northeast-3", 16);
+        TransitAttachmentId peering = a.node().gateway().peer(b.node().gateway());
+        for (Isolated region : List.of(a, b)) {
+            Isolated peer = region.equals(a) ? b : a;
+            region.ofVpcs()
+                    .propagate(region.nodes().attachment())
+                    .route(peer.nodes().block(), peering);
+            region.node()
+                    .gateway()
+                    .defaultTable()
+                    .route(peer.nodes().block(), peering)
+                    .route(peer.other().block(), peering);
+        }
+
+        for (Isolated owner : List.of(a, b, a)) {
+            assertServes(
+                    owner.node(),
+                    List.of(
+                            a.office(),
+                            b.office(),
+                            a.other().client(),
+                            b.other().client()),
+                    List.of(),
+                    REGIONS);
+            var walk = verify(on(owner.node(), REGIONS), owner.node());
+            assertThat(walk.isGood()).as(WalkText.verdicts(walk)).isTrue();
+        }
+    }
+
+    private void assertServes(Corner owner, List<Client> clients, List<Client> isolated, String... parameters)
+            throws KitException {
+        Run run = on(
+                owner, Stream.concat(Stream.of(CREATE), Stream.of(parameters)).toArray(String[]::new));
         run.restore();
 
         assertThat(clients).allMatch(client -> connects(client, owner));

@@ -11,6 +11,7 @@ import io.genericark.awssim.model.ResourceId.AttachmentId;
 import io.genericark.awssim.model.ResourceId.EniId;
 import io.genericark.awssim.model.ResourceId.InstanceId;
 import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.RouteTarget;
 import io.genericark.awssim.model.SourceDestCheck;
 import io.genericark.awssim.model.Subnet;
 import io.genericark.awssim.model.Tags;
@@ -55,6 +56,15 @@ public final class InterfaceOperations {
         FirewallEndpoint endpoint = new FirewallEndpoint(id, eni, Tags.NONE);
         region.firewalls().put(id, endpoint);
         return endpoint;
+    }
+
+    /** A NAT gateway with its interface, which has the description that AWS gives it. */
+    public RouteTarget.Nat createNatGateway(SubnetId subnet) {
+        String id = region.newIds().next("nat");
+        return new RouteTarget.Nat(
+                id,
+                create(subnet, null, "Interface for NAT Gateway " + id, Tags.NONE)
+                        .id());
     }
 
     /** Whether an interface is that of a firewall endpoint. */

@@ -137,6 +137,7 @@ public final class RouteOperations {
                         table,
                         new RouteTarget.Eni(
                                 region.firewalls().get(firewall.id()).eni()));
+            case RouteTarget.Nat nat -> checkTarget(table, new RouteTarget.Eni(nat.eni()));
             case RouteTarget.Gateway gateway -> checkGateway(table, gateway.id());
             case RouteTarget.VpcPeering peering -> {
                 if (region.vpcPeering()

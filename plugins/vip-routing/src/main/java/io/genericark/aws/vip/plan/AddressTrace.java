@@ -17,6 +17,7 @@ import java.util.Optional;
 final class AddressTrace {
     private final Hops hops;
     private final CidrBlock address;
+    private final boolean passesNat;
     private final Map<TableId, Step> steps = new HashMap<>();
 
     /**
@@ -28,9 +29,25 @@ final class AddressTrace {
      */
     private record Step(List<TableId> next, boolean delivers, boolean ends) {}
 
+    /** A trace that ends at NAT gateways. */
     AddressTrace(TopologyIndex index, Eni node, CidrBlock address) {
+        this(index, node, address, false);
+    }
+
+    private AddressTrace(TopologyIndex index, Eni node, CidrBlock address, boolean passesNat) {
         hops = new Hops(index, node, Hops.Unseen.LOST);
         this.address = address;
+        this.passesNat = passesNat;
+    }
+
+    /** A trace that also passes NAT gateways. Nobody designs such a path, but it lets packets in like any other. */
+    static AddressTrace throughNat(TopologyIndex index, Eni node, CidrBlock address) {
+        return new AddressTrace(index, node, address, true);
+    }
+
+    /** The tables that this one may send packets to. */
+    List<TableId> next(TableId from) {
+        return step(from).next();
     }
 
     /** The tables that packets from this one may pass, nearest first. */
@@ -58,6 +75,10 @@ final class AddressTrace {
 
     private Step step(TableId table) {
         return steps.computeIfAbsent(table, _ -> {
+            List<TableId> afterNat = passesNat ? hops.afterNat(table, address) : List.of();
+            if (!afterNat.isEmpty()) {
+                return new Step(afterNat, false, false);
+            }
             List<Optional<List<TableId>>> all = hops.current(table, address).stream()
                     .map(nextHop -> hops.next(table, nextHop, address).or(() -> hops.intoVpc(nextHop)))
                     .toList();

@@ -111,7 +111,7 @@ final class Findings {
                                         : "to keep that network out, remove the route that covers the VIP from ")
                                 + barrier.table()
                                 + "; to admit it, route that address, too, or list the table in include-tables"));
-        AddressTrace trace = new AddressTrace(after, plan.owner(), plan.vip());
+        AddressTrace trace = AddressTrace.throughNat(after, plan.owner(), plan.vip());
         return exposed.stream().flatMap(table -> trace.tables(table).stream()).collect(Collectors.toSet());
     }
 
@@ -168,6 +168,9 @@ final class Findings {
         List<TableId> withoutPath = new ArrayList<>();
         for (TableId table : stranded) {
             TableId last = lastWithoutChoice(table);
+            if (isBehindWithheldRoute(table, last)) {
+                continue;
+            }
             if (!last.equals(table) && plan.existing().get(last) instanceof ExistingRoute.None) {
                 behindMissingRoute.computeIfAbsent(last, _ -> new ArrayList<>()).add(table);
             } else {
@@ -198,9 +201,7 @@ final class Findings {
                 "the path from there to the own address of " + plan.owner().shown();
         for (TableId table : guarded) {
             TableId last = lastWithoutChoice(table);
-            // the finding about the withheld route says it all
-            if (plan.existing().get(table) instanceof ExistingRoute.None
-                    && !plan.admittedBy(last).isEmpty()) {
+            if (isBehindWithheldRoute(table, last)) {
                 continue;
             }
             String cause =
@@ -212,6 +213,12 @@ final class Findings {
                 plan.vip() + " is not changed in " + tables(tables),
                 cause + ", and another path could bypass a firewall or a blackhole",
                 "run `ark vip verify` to see where the path ends"));
+    }
+
+    /** The finding about the withheld route says it all. */
+    private boolean isBehindWithheldRoute(TableId table, TableId last) {
+        return plan.existing().get(table) instanceof ExistingRoute.None
+                && !plan.admittedBy(last).isEmpty();
     }
 
     /** If the node's own address arrives from a table, the last one on that path from which the VIP does not; else the table itself. */

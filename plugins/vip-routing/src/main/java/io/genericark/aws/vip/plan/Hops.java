@@ -5,6 +5,7 @@ import io.genericark.aws.vip.topology.Attachment;
 import io.genericark.aws.vip.topology.Attachment.Peering;
 import io.genericark.aws.vip.topology.Attachment.ToVpc;
 import io.genericark.aws.vip.topology.AttachmentId;
+import io.genericark.aws.vip.topology.Destination;
 import io.genericark.aws.vip.topology.Eni;
 import io.genericark.aws.vip.topology.Firewalls;
 import io.genericark.aws.vip.topology.Place;
@@ -210,6 +211,31 @@ final class Hops {
                         && isAvailable(to)
                 ? entered(to)
                 : Optional.empty();
+    }
+
+    /**
+     * The tables that may route the packets to an address after a NAT gateway; none unless this table sends them to one. Its subnet
+     * is not read, so every table of the VPC counts but those that send the same destination to a NAT gateway themselves.
+     */
+    List<TableId> afterNat(TableId from, CidrBlock address) {
+        return index.routeTable(from).stream()
+                .flatMap(table -> table.taken(address).stream()
+                        .filter(route -> route.state() == RouteState.ACTIVE && leadsToNat(route))
+                        .flatMap(route -> index.tablesOf(table.vpc()).stream()
+                                .filter(other -> mayHoldNat(other, route.destination()))))
+                .map(RouteTable::id)
+                .toList();
+    }
+
+    /** A regional NAT gateway has no subnet, but a gateway's table. */
+    private boolean mayHoldNat(RouteTable table, Destination destination) {
+        return (table.use() == RouteTable.Use.GATEWAY || !index.subnetsOf(table).isEmpty())
+                && table.routes().stream()
+                        .noneMatch(route -> route.destination().equals(destination) && leadsToNat(route));
+    }
+
+    private static boolean leadsToNat(Route route) {
+        return route.target() instanceof Target.Other other && other.isNatGateway();
     }
 
     /** The tables of an attachment's subnets, in any of which a packet may arrive; empty unless all are known. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +33,7 @@ public final class Isolation {
     private final Set<TableId> listed;
     private final Optional<CidrBlock> address;
     private final Optional<AddressTrace> toNode;
+    private final Optional<AddressTrace> toNodeThroughNat;
     private final DesignedPaths designed;
     private final Firewalls firewalls;
     private final boolean flat;
@@ -60,6 +62,7 @@ public final class Isolation {
         this.listed = Set.copyOf(listed);
         address = index.addressOf(node, vip);
         toNode = address.map(it -> new AddressTrace(index, node, it));
+        toNodeThroughNat = address.map(it -> AddressTrace.throughNat(index, node, it));
         designed = new DesignedPaths(index, node, vip);
         firewalls = new Firewalls(index);
         flat = firewalls.isFlat();
@@ -73,7 +76,7 @@ public final class Isolation {
 
     private Optional<Barrier> barrier(TableId from, AddressTrace trace) {
         List<TableId> passed = trace.tables(from);
-        if (passed.stream().anyMatch(id -> index.isTableOf(id, node.vpc()))) {
+        if (entersVpcOfNode(passed)) {
             return Optional.empty();
         }
         List<Optional<Barrier>> ends = trace.ends(from).stream()
@@ -124,9 +127,28 @@ public final class Isolation {
 
     /** The first tables of the isolated networks that reach the VIP in this topology, which differs only in the VIP's routes. */
     public List<TableId> exposedIn(TopologyIndex other) {
-        return isolated().stream()
-                .filter(new AddressTrace(other, node, vip)::arrives)
-                .toList();
+        return isolated().stream().filter(exposureIn(other)).toList();
+    }
+
+    /**
+     * Tests whether the packets of a table reach the VIP in this topology. A path through a NAT gateway counts only if the node's own
+     * address has none: otherwise the VIP admits nobody new.
+     */
+    public Predicate<TableId> exposureIn(TopologyIndex other) {
+        AddressTrace direct = new AddressTrace(other, node, vip);
+        AddressTrace throughNat = AddressTrace.throughNat(other, node, vip);
+        return table -> direct.arrives(table) || (throughNat.arrives(table) && isCutOff(table));
+    }
+
+    /** Whether a table does not even reach the node's own address through a NAT gateway. */
+    boolean isCutOff(TableId table) {
+        return toNodeThroughNat
+                .filter(trace -> entersVpcOfNode(trace.tables(table)))
+                .isEmpty();
+    }
+
+    private boolean entersVpcOfNode(List<TableId> passed) {
+        return passed.stream().anyMatch(id -> index.isTableOf(id, node.vpc()));
     }
 
     /** The tables that get packets from clients, not from another table that was read. */
@@ -185,7 +207,7 @@ public final class Isolation {
                 .filter(eni -> eni.node().isPresent())
                 .map(eni -> new Isolation(index, eni, vip, listed))
                 .toList();
-        AddressTrace before = new AddressTrace(other, node, vip);
+        AddressTrace before = AddressTrace.throughNat(other, node, vip);
         List<TableId> blackholes = new ArrayList<>();
         for (TableId first : exposed) {
             before.tables(first).stream()
@@ -201,7 +223,7 @@ public final class Isolation {
         for (TableId table : blackholes) {
             closed = AppliedPlan.withBlackhole(closed, table, vip);
         }
-        AddressTrace after = new AddressTrace(new TopologyIndex(closed), node, vip);
+        AddressTrace after = AddressTrace.throughNat(new TopologyIndex(closed), node, vip);
         boolean works = exposed.stream().noneMatch(after::arrives)
                 && firstTables()
                         .filter(table -> barrier(table).isEmpty() && before.arrives(table))

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The plan for one VIP. Pure. */
@@ -104,31 +105,56 @@ final class VipPlan {
                     && existing(table) instanceof ExistingRoute.None
                     && isInUse(table)
                     && !rules.isEntitled(table, choice)) {
-                firstCreated(choice, found)
-                        .forEach(created -> shared.computeIfAbsent(created, _ -> new ArrayList<>())
-                                .add(table));
+                withhold(
+                        table,
+                        found,
+                        next -> Objects.requireNonNull(found.get(next)).next());
             }
         });
+        if (scope.missing() == Missing.CREATE) {
+            addSharedByUnplannedPaths(found);
+        }
         return shared.size() > before;
     }
 
-    /** The first tables with a new route that packets meet after this choice. */
-    private Set<TableId> firstCreated(RouteChoice from, Map<TableId, RouteChoice> found) {
-        Deque<TableId> open = new ArrayDeque<>(from.next());
-        Set<TableId> opened = new HashSet<>();
+    /**
+     * An isolated network may also take a path that no plan would choose: through a NAT gateway, or a VPC that sends packets back.
+     * Where it meets a route for the VIP, it is let in already, and a failover must not depend on keeping it out.
+     */
+    private void addSharedByUnplannedPaths(Map<TableId, RouteChoice> found) {
+        AddressTrace present = AddressTrace.throughNat(index, owner, vip);
+        Isolation isolation = rules.isolation();
+        isolation.isolated().stream()
+                .filter(table -> !found.containsKey(table) && isolation.isCutOff(table))
+                .forEach(table -> withhold(
+                        table,
+                        found,
+                        next -> existing(next) instanceof ExistingRoute.None ? present.next(next) : List.of()));
+    }
+
+    /** Withholds the first new route on each path from a table. */
+    private void withhold(TableId from, Map<TableId, RouteChoice> found, Function<TableId, List<TableId>> next) {
+        Deque<TableId> open = new ArrayDeque<>(next.apply(from));
         Set<TableId> seen = new HashSet<>();
         while (!open.isEmpty()) {
             TableId table = open.remove();
-            RouteChoice choice = Objects.requireNonNull(found.get(table));
-            if (choice.basis() == RouteChoice.Basis.CHOSEN
-                    && existing(table) instanceof ExistingRoute.None
-                    && !rules.isNamed(table)) {
-                opened.add(table);
-            } else if (seen.add(table)) {
-                open.addAll(choice.next());
+            if (!seen.add(table)) {
+                continue;
+            }
+            if (getsNewRoute(table, found)) {
+                shared.computeIfAbsent(table, _ -> new ArrayList<>()).add(from);
+            } else {
+                open.addAll(next.apply(table));
             }
         }
-        return opened;
+    }
+
+    private boolean getsNewRoute(TableId table, Map<TableId, RouteChoice> found) {
+        RouteChoice choice = found.get(table);
+        return choice != null
+                && choice.basis() == RouteChoice.Basis.CHOSEN
+                && existing(table) instanceof ExistingRoute.None
+                && !rules.isNamed(table);
     }
 
     boolean isInUse(TableId id) {

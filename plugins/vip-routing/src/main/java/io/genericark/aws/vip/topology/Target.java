@@ -74,6 +74,11 @@ public sealed interface Target {
             return INTERNET.stream().anyMatch(id::startsWith);
         }
 
+        /** Whether it is a NAT gateway, which sends packets on from its own subnet. */
+        public boolean isNatGateway() {
+            return id.startsWith("nat-");
+        }
+
         /** Whether it is of a kind that is known not to lead to a VIP. A core network may, and so may a kind that AWS adds later. */
         public boolean isExit() {
             return EXITS.stream().anyMatch(id::startsWith);

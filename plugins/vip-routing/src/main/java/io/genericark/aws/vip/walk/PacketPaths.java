@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +39,7 @@ final class PacketPaths {
     private final PacketFilters filters;
     private final boolean flat;
     private final Isolation isolation;
+    private final Predicate<TableId> isExposed;
     private final Fixes fixes;
 
     PacketPaths(
@@ -55,6 +57,7 @@ final class PacketPaths {
         filters = new PacketFilters(rules, owner, vip, ports);
         flat = new Firewalls(index).isFlat();
         isolation = new Isolation(index, owner, vip, listed);
+        isExposed = isolation.exposureIn(index);
         fixes = new Fixes(index, isolation, vip);
     }
 
@@ -101,14 +104,20 @@ final class PacketPaths {
         return hops.stream().findFirst().flatMap(hop -> isolation.barrier(hop.table()));
     }
 
-    /** Marks requests that arrive as exposed if their source is isolated from the owner's own address. */
+    /**
+     * Marks requests that arrive as exposed if their source is isolated from the owner's own address. So are those that leave through a
+     * NAT gateway and come back.
+     */
     private Ended exposure(Ended end) {
         Verdict verdict = end.verdict();
+        boolean comesBack = verdict.kind() == Kind.LEAVES
+                && isExposed.test(end.hops().getFirst().table());
+        String how = comesBack ? verdict.reason() + " and comes back to " + owner.shown() : verdict.reason();
         return barrier(end.hops())
-                .filter(_ -> verdict.kind() == Kind.ARRIVES)
+                .filter(_ -> verdict.kind() == Kind.ARRIVES || comesBack)
                 .map(barrier -> new Verdict(
                         Kind.EXPOSED,
-                        verdict.reason() + ", although " + barrier + " for that node's own address",
+                        how + ", although " + barrier + " for that node's own address",
                         List.of(),
                         verdict.conditions()))
                 .map(exposed -> new Ended(end.hops(), exposed, end.inspection()))

@@ -21,7 +21,8 @@ public final class WalkJson {
             boolean good,
             List<String> ports,
             List<OneWay> ways,
-            List<OneLoss> regionLosses) {}
+            List<OneLoss> regionLosses,
+            List<String> skippedEgressVpcs) {}
 
     private record OneLoss(String region, List<String> clients) {}
 
@@ -84,7 +85,8 @@ public final class WalkJson {
                 walk.ways().stream().map(OneWay::of).toList(),
                 walk.regionLosses().stream()
                         .map(loss -> new OneLoss(loss.region(), texts(loss.clients())))
-                        .toList()));
+                        .toList(),
+                texts(walk.skippedEgress())));
     }
 
     private static List<String> texts(List<?> values) {
