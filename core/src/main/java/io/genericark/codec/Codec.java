@@ -67,13 +67,9 @@ public final class Codec {
         return writer(level).writeValueAsBytes(submission);
     }
 
-    private static ObjectWriter writer(int level) {
-        return replyWriter(level).withAttribute(MessageJson.CODES, Feature.MESSAGE_CODES.existsAt(level));
-    }
-
-    /** Writes what a node sends to shells and peers while its cluster has this format level. */
-    public static ObjectWriter replyWriter(int level) {
-        return MAPPER.writer().withAttribute(FormerText.TEMPLATES, Feature.PROBLEM_TEMPLATES.existsAt(level));
+    /** Writes what a node stores or sends while its cluster has this format level. */
+    public static ObjectWriter writer(int level) {
+        return MAPPER.writer().withAttribute(MessageJson.IDS, Feature.MESSAGE_IDS.existsAt(level));
     }
 
     public static Submission decodeSubmission(byte[] json) {
@@ -144,7 +140,9 @@ public final class Codec {
     }
 
     public static byte[] encodeOutcome(CommandResult applied) {
-        return MAPPER.writerFor(SubmitResult.class).writeValueAsBytes(SubmitResult.of(applied));
+        return writer(applied.state().formatLevel())
+                .forType(SubmitResult.class)
+                .writeValueAsBytes(SubmitResult.of(applied));
     }
 
     public static SubmitResult decodeOutcome(byte[] json) {

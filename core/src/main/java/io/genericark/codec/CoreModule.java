@@ -73,7 +73,7 @@ final class CoreModule extends SimpleModule {
         setMixInAnnotation(Command.Restore.class, MayBeNull.class);
         setMixInAnnotation(Command.UnsetParameters.class, MayBeNull.class);
         setMixInAnnotation(Placement.class, MayBeNull.class);
-        setMixInAnnotation(Command.GiveUp.class, MayBeNull.class);
+        setMixInAnnotation(Command.GiveUp.class, IsGiveUp.class);
         setMixInAnnotation(ClusterStore.class, MayBeNull.class);
         setMixInAnnotation(Command.AddNode.class, MayBeNull.class);
         setMixInAnnotation(NodeChange.class, MayBeNull.class);
@@ -110,39 +110,39 @@ final class CoreModule extends SimpleModule {
     /** Stores a message under the name {@code text}. */
     private interface HasText {
         @JsonProperty("text")
-        @JsonDeserialize(using = MessageJson.TextDeserializer.class)
+        @JsonDeserialize(using = MessageJson.SentenceDeserializer.class)
         Message message();
     }
 
     private interface IsDiagnostic {
         @JsonProperty("what")
-        @JsonSerialize(using = FormerText.TitleSerializer.class)
-        @JsonDeserialize(using = MessageJson.TextDeserializer.class)
+        @JsonDeserialize(using = MessageJson.SentenceDeserializer.class)
         Message title();
 
         @JsonProperty("why")
-        @JsonSerialize(using = FormerText.Serializer.class)
-        @JsonDeserialize(using = FormerText.Deserializer.class)
         Message reason();
 
         @JsonProperty("next")
-        @JsonSerialize(using = FormerText.Serializer.class)
-        @JsonDeserialize(using = FormerText.Deserializer.class)
         Message advice();
     }
 
     private interface HasNote {
         @JsonProperty("note")
-        @JsonSerialize(using = MessageJson.TextSerializer.class)
-        @JsonDeserialize(using = MessageJson.TextDeserializer.class)
+        @JsonDeserialize(using = MessageJson.SentenceDeserializer.class)
         Message remark();
     }
 
     @SuppressWarnings("UnusedMethod") // Jackson reads its annotations
     private interface IsReport {
-        @JsonSerialize(using = MessageJson.TextSerializer.class)
-        @JsonDeserialize(using = MessageJson.TextDeserializer.class)
+        @JsonDeserialize(using = MessageJson.SentenceDeserializer.class)
         Message note();
+    }
+
+    @SuppressWarnings("UnusedMethod") // Jackson reads its annotations
+    private interface IsGiveUp extends MayBeNull {
+        @JsonSerialize(using = MessageJson.FormerStringSerializer.class)
+        @JsonDeserialize(using = MessageJson.SentenceDeserializer.class)
+        Message reason();
     }
 
     /** The nullable properties of the core, by name. Every other property must be present. */

@@ -1,13 +1,9 @@
 package io.genericark.codec;
 
-import io.genericark.core.LegacyTexts;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import io.genericark.core.MessageId;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationContext;
@@ -15,21 +11,81 @@ import tools.jackson.databind.deser.std.StdDeserializer;
 import tools.jackson.databind.ser.std.StdSerializer;
 
 /**
- * Writes and reads a {@link Message} as JSON: as its code and its values, as its template and its values, or without values as a string.
- * Codes are written only where the attribute {@link #CODES} says that every reader knows them. Elsewhere {@link LegacyTexts} stand for
- * them, so a message is read back the same at every format level.
+ * Writes and reads a {@link Message} as JSON:
  *
- * <p>Among values, a string of one word is a literal and a longer one is not. The opposite case is written as a template without values,
- * which earlier versions read as they read the string. Only a log or snapshot without codes never has it, and so has their bytes.
+ * <pre>{"id":"NODE_LOST","number":"ARK1105","template":"{} is lost: {}","values":["node-a",{"id":"LAST_WILL",...}]}</pre>
+ *
+ * <p>The id is empty if the message has none, and a string among the values is a literal. A reader that knows the id uses its own
+ * template. Any other keeps what was written, so a constant may be added, reworded and removed without a format level.
+ *
+ * <p>Without the attribute {@link #IDS} a message is written as {@link EarlierMessages} are, and those are read everywhere.
  */
 final class MessageJson {
-    static final String CODES = "codes";
+    static final String IDS = "ids";
 
     private MessageJson() {}
 
-    private record Parts(String template, List<?> values) {}
+    private static boolean hasIds(SerializationContext context) {
+        return Boolean.TRUE.equals(context.getAttribute(IDS));
+    }
 
-    private record Coded(MessageCode code, List<?> values) {}
+    private static void write(Message message, JsonGenerator to) {
+        if (message.isEmpty()) {
+            to.writeString("");
+            return;
+        }
+        to.writeStartObject().writeStringProperty("id", message.name());
+        if (!message.number().isEmpty()) {
+            to.writeStringProperty("number", message.number());
+        }
+        if (message.isLiteral()) {
+            to.writeBooleanProperty("literal", true);
+        }
+        to.writeStringProperty("template", message.template()).writeArrayPropertyStart("values");
+        for (var value : message.values()) {
+            if (value.isLiteral()) {
+                to.writeString(value.template());
+            } else {
+                write(value, to);
+            }
+        }
+        to.writeEndArray().writeEndObject();
+    }
+
+    private static Message read(JsonNode tree) {
+        if (tree.isString()) {
+            return Message.literal(tree.stringValue());
+        }
+        var name = tree.required("id").stringValue();
+        var number = tree.path("number").asString("");
+        var template = tree.required("template").stringValue();
+        var values =
+                tree.required("values").valueStream().map(MessageJson::read).toList();
+        var id = MessageId.named(name);
+        if (id == null) {
+            return new Message(
+                    template, values, name, number, tree.path("literal").asBoolean(false));
+        }
+        return takesValuesOf(id, template)
+                ? new Message(id.template(), values, id.name(), number, false)
+                : new Message(template, values, "", number, false);
+    }
+
+    /** False if the constant has got other values since this template was its own. The stored words are then all that is right. */
+    static boolean takesValuesOf(MessageId id, String template) {
+        return template.equals(id.template()) || Message.places(template) == Message.places(id.template());
+    }
+
+    static final class IdSerializer extends StdSerializer<Message> {
+        IdSerializer() {
+            super(Message.class);
+        }
+
+        @Override
+        public void serialize(Message message, JsonGenerator to, SerializationContext context) {
+            write(message, to);
+        }
+    }
 
     static class Serializer extends StdSerializer<Message> {
         Serializer() {
@@ -38,46 +94,23 @@ final class MessageJson {
 
         @Override
         public void serialize(Message message, JsonGenerator to, SerializationContext context) {
-            var codes = (Boolean) context.getAttribute(CODES);
-            var words = Boolean.TRUE.equals(codes) ? message : withoutCodes(message);
-            var text = words.template();
-            if (words.code() != null || !words.values().isEmpty() || (words.isLiteral() && text.contains(" "))) {
-                context.writeValue(to, stored(words, codes));
-            } else if (Boolean.TRUE.equals(codes) && LegacyTexts.read(text).code() != null) {
-                context.writeValue(to, new Parts(text, List.of())); // the words of a kit would be read back with a code
+            if (hasIds(context) || message.isEmpty()) {
+                write(message, to);
             } else {
-                to.writeString(text);
+                context.writeValue(to, earlier(message));
             }
         }
 
-        Message withoutCodes(Message message) {
-            return LegacyTexts.worded(message);
-        }
-
-        static Object stored(Message message, @Nullable Boolean codes) {
-            var values =
-                    message.values().stream().map(value -> stored(value, codes)).toList();
-            var code = message.code();
-            if (code != null) {
-                return new Coded(code, values);
-            }
-            var text = message.template();
-            var read = value(text);
-            var isString = Boolean.FALSE.equals(codes)
-                    || (read.isLiteral() == message.isLiteral() && (codes == null || read.code() == null));
-            return values.isEmpty() && isString ? text : new Parts(text, values);
+        Object earlier(Message message) {
+            return EarlierMessages.stored(message);
         }
     }
 
-    private static Message value(String text) {
-        return text.contains(" ") ? LegacyTexts.read(text, List.of()) : Message.literal(text);
-    }
-
-    /** Writes a message into a property that earlier versions read as a string. */
-    static class TextSerializer extends Serializer {
+    /** Writes a property that was a string before format level 11. */
+    static final class FormerStringSerializer extends Serializer {
         @Override
-        Message withoutCodes(Message message) {
-            return Message.dynamic(LegacyTexts.worded(message).text());
+        Object earlier(Message message) {
+            return EarlierMessages.worded(message).text();
         }
     }
 
@@ -88,39 +121,23 @@ final class MessageJson {
 
         @Override
         public Message deserialize(JsonParser from, DeserializationContext context) {
-            return from.hasToken(JsonToken.VALUE_STRING)
-                    ? read(from.getString())
-                    : message(context.readTree(from), context);
+            var tree = context.readTree(from);
+            var isEmpty = tree.isString() && tree.stringValue().isEmpty();
+            return isEmpty || tree.has("id") ? read(tree) : earlier(tree, context);
         }
 
-        private static Message message(JsonNode tree, DeserializationContext context) {
-            if (tree.isString()) {
-                return value(tree.asString());
-            }
-            var values = tree.path("values")
-                    .valueStream()
-                    .map(value -> message(value, context))
-                    .toList();
-            if (tree.has("code")) {
-                return Message.of(context.readTreeAsValue(tree, Coded.class).code(), values.toArray());
-            }
-            var template = context.readTreeAsValue(tree, Parts.class).template();
-            if (values.isEmpty()) {
-                return template.contains(" ") ? Message.literal(template) : Message.dynamic(template);
-            }
-            return LegacyTexts.read(template, values);
-        }
-
-        Message read(String text) {
-            return LegacyTexts.read(text, List.of());
+        Message earlier(JsonNode tree, DeserializationContext context) {
+            return EarlierMessages.read(tree, context);
         }
     }
 
-    /** Reads a property in which earlier versions wrote the values into the sentence. */
-    static final class TextDeserializer extends Deserializer {
+    /** Reads an event, the title of a problem or the like, which needs its number even if an earlier release has stored only its text. */
+    static final class SentenceDeserializer extends Deserializer {
         @Override
-        Message read(String text) {
-            return LegacyTexts.read(text);
+        Message earlier(JsonNode tree, DeserializationContext context) {
+            return tree.isString()
+                    ? EarlierMessages.sentence(tree.stringValue())
+                    : EarlierMessages.numbered(EarlierMessages.read(tree, context));
         }
     }
 }

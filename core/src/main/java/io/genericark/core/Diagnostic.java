@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A problem with its reason and the way out.
  *
- * <p>A cluster below format level 8 stores only the English text and the code of the title. Diagnostics are therefore equal if these are,
- * so that a node finds its own report in the state at every level.
+ * <p>Diagnostics are equal if their English texts are, because a log below format level 8 has nothing else.
  *
  * @param severity ERROR: something has failed or would fail; WARNING: an operator should check it; INFO: a note
  * @param title what is wrong, or what was checked, such as {@code ec2:ReplaceRoute}
@@ -28,7 +27,7 @@ public record Diagnostic(Severity severity, Message title, Message reason, Messa
         return new Diagnostic(Severity.INFO, title, reason, advice);
     }
 
-    /** A problem that has arrived without templates: from the kit-host, the guard or a file of an earlier version. */
+    /** A problem that has arrived without templates: from the kit-host. */
     public static Diagnostic unstructured(Severity severity, String what, String why, String next) {
         return new Diagnostic(severity, Message.dynamic(what), Message.unstructured(why), Message.unstructured(next));
     }
@@ -88,9 +87,9 @@ public record Diagnostic(Severity severity, Message title, Message reason, Messa
         return severity == other.severity && hasTitle(other.title);
     }
 
-    /** Whether this is its title, also at a format level that stores only the text and the code. */
+    /** Whether this is its title, also at a format level that stores only the text. */
     public boolean hasTitle(Message other) {
-        return title.code() == other.code() && what().equals(other.text());
+        return what().equals(other.text());
     }
 
     @Override

@@ -16,12 +16,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param template whole sentences or clauses, in which {@code {}} stands for the next value; without values it is the text, word for
  *     word
- * @param code what identifies it in any wording; null if no code has to recognize it
- * @param isLiteral true for a name, a number or the text of a user, which is never translated. Older formats do not store this, so
- *     {@link #equals} ignores it
+ * @param name the name of its {@link MessageId}, which identifies it in any wording; empty if it has none. It may be a constant that only
+ *     another version has: a replica keeps that, because it may have to decide by it after its upgrade
+ * @param number that of its id, or the one that another version has given it; empty if it has none. Users see the one that
+ *     {@code MessageCatalogue} derives from it
+ * @param isLiteral true for a name, a number or the text of a user, which is never translated
  */
-public record Message(
-        String template, List<Message> values, @Nullable MessageCode code, boolean isLiteral) {
+public record Message(String template, List<Message> values, String name, String number, boolean isLiteral) {
     public static final Message EMPTY = new Message("", List.of());
 
     private static final String PLACE = "{}";
@@ -30,24 +31,13 @@ public record Message(
         values = List.copyOf(values);
     }
 
-    public Message(String template, List<Message> values, @Nullable MessageCode code) {
-        this(template, values, code, false);
-    }
-
     public Message(String template, List<Message> values) {
-        this(template, values, null);
-    }
-
-    public static Message of(MessageCode code, @Nullable Object... values) {
-        return new Message(code.template(), of("", values).values(), code);
+        this(template, values, "", "", false);
     }
 
     public static Message of(MessageId id, @Nullable Object... values) {
-        return dynamic(id.template(), values);
-    }
-
-    public static Message of(MessageCause cause, @Nullable Object... values) {
-        return dynamic(cause.template(), values);
+        return new Message(
+                id.template(), Stream.of(values).map(Message::value).toList(), id.name(), id.number(), false);
     }
 
     /**
@@ -83,7 +73,7 @@ public record Message(
     }
 
     public static Message literal(String text) {
-        return new Message(text, List.of(), null, !text.isEmpty());
+        return new Message(text, List.of(), "", "", !text.isEmpty());
     }
 
     /** All of these messages, separated by semicolons. */
@@ -98,26 +88,38 @@ public record Message(
         return literal(names.stream().map(Object::toString).collect(Collectors.joining(" ")));
     }
 
+    /** How many values this template takes. */
+    public static int places(String template) {
+        return (template.length() - template.replace(PLACE, "").length()) / PLACE.length();
+    }
+
     public boolean isEmpty() {
         return template.isEmpty();
     }
 
-    /** Returns the numbered message that this is as a whole, or null. Other versions may word it differently, so no replica decides by it. */
+    /** The same message with other values. */
+    public Message withValues(List<Message> others) {
+        return new Message(template, others, name, number, isLiteral);
+    }
+
+    /** The same message under this number. */
+    public Message withNumber(String other) {
+        return new Message(template, values, name, other, isLiteral);
+    }
+
+    /** A message that has only this text, and the number of this one. It is a literal if this one is. */
+    public Message withText(String text) {
+        return new Message(text, List.of(), "", number, isLiteral);
+    }
+
+    /** Returns what it is as a whole, or null if this version has no constant for it. */
     public @Nullable MessageId id() {
-        if (code != null) {
-            return code.id();
-        }
-        return isLiteral ? null : MessageId.withTemplate(template);
+        return MessageId.named(name);
     }
 
-    /** True if it has one of these codes. */
-    public boolean is(MessageCode... codes) {
-        return Stream.of(codes).anyMatch(each -> each == code);
-    }
-
-    /** True if it or any of its parts has a code. */
-    public boolean hasCodes() {
-        return parts().anyMatch(part -> part.code != null);
+    /** True if it has one of these ids. */
+    public boolean is(MessageId... ids) {
+        return Stream.of(ids).anyMatch(id -> id.name().equals(name));
     }
 
     /** The message itself, its values, and their values in turn. */
@@ -183,12 +185,10 @@ public record Message(
         return text.append(template, from, template.length()).toString();
     }
 
+    /** Messages are equal if they say the same. The rest does not count, because formats before level 11 store only some of it. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Message that
-                && code == that.code
-                && template.equals(that.template)
-                && values.equals(that.values);
+        return other instanceof Message that && template.equals(that.template) && values.equals(that.values);
     }
 
     @Override

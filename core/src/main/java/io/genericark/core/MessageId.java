@@ -1,16 +1,17 @@
 package io.genericark.core;
 
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The numbered messages: events, problems and alerts, each with its English template. {@code ja.json} translates a constant by its name, and
- * {@code catalogue.txt} explains its number. Constants that say the same share a number, which never changes.
+ * The messages that have a number, or that code has to recognize, each with its English template. {@code ja.json} translates a constant by
+ * its name, {@code catalogue.txt} explains its number, and {@code protection.Bearing} says what it means for a failover.
  *
- * <p>A message is stored and sent as its template, so a new constant needs no format level, and no two constants have the same template. A
- * message that a replicated decision has to recognize also needs a {@link MessageCode}. {@code protection.Bearing} says for each constant
- * what it means for a failover.
+ * <p>The name is stored with the message, so it never changes, and neither do the number and the order of the values. The template may be
+ * reworded, but no two constants have the same. Constants that say the same share a number. One that lacks a subject follows a name, as in
+ * {@code web: restart on a requested}. A new constant needs no format level.
  */
 public enum MessageId {
     // Nodes
@@ -32,6 +33,8 @@ public enum MessageId {
     NODE_BACK(1107, "{} is back after {}"),
     LOST_NODE_REMOVED(1108, "{}, which was lost, is no node of the cluster any more"),
     NODE_NOT_JOINED(1109, "{} has not joined yet"),
+    /** The mode gives it its number. */
+    NODE_MODE_CHANGED("{} is now {}"),
     MAINTENANCE_NOT_ENDED(1113, "the maintenance for a restart or upgrade of ark was not ended"),
     NODE_SICK(1114, "{} is sick ({}: {})"),
     NODE_GOING_DOWN(1115, "{} will go down ({}: {})"),
@@ -65,6 +68,7 @@ public enum MessageId {
     SERVICES_FROZEN(
             1207,
             "the wall clock jumped forward by {} ms, past the end of the lease; the services are frozen until a majority answers"),
+    CLOCK_JUMPED(1207, "the wall clock jumped forward by {} ms: it was set, or the machine was paused"),
     LEASE_RENEWED(1208, "a majority has renewed the lease of {}; its services continue"),
     STOPPING_WITHOUT_QUORUM(
             1209,
@@ -107,6 +111,7 @@ public enum MessageId {
     CONFIGURED_NODES_DIFFER(1311, "ark.nodes in the configuration differs from the cluster's members"),
     OWN_ADDRESS_DIFFERS(1312, "the cluster has recorded another address for this node"),
     TIMING_PROPOSED(1313, "all running nodes check the new timing: {}"),
+    TIMING_AWAITS_NODES(1313, "a change of the timing to {} waits for {}"),
     TIMING_AWAITS_LEASES(1314, "the cluster uses {}; waiting until leases by the previous timing have run out"),
     TIMING_CHANGED(1314, "the timing is now {}, version {}"),
     TIMING_WITHDRAWN(1315, "the change of timing was withdrawn; the cluster keeps {}"),
@@ -234,6 +239,9 @@ public enum MessageId {
     RECOVERED(2206, "{} failed and was recovered there in {}"),
     RECOVERED_ON_NODE(2206, "{} failed on {} and was recovered there in {}"),
     RECOVERY_OPERATION(2207, "recovery of {}{}"),
+    FAILOVER_APPROVED(2208, "failover of {} approved {}"),
+    FAILOVER_REJECTED(
+            2209, "failover of {} rejected {}. To start it on another node all the same: ark resource start {}"),
     MOVED_DESPITE_KITS(
             2210, "{} moves to {} although {}: no node with the same kit can take it. Next: ark kit list --nodes"),
     PLACED_DESPITE_OBSTACLE(2211, "{} is to run on {}, although {}"),
@@ -261,6 +269,9 @@ public enum MessageId {
     RESTORE_REQUESTED(2301, "restore of {} requested"),
     RESTORE_REQUESTED_ON_NODE(2301, "restore of {} requested on {}"),
     REMOVE_REQUESTED(2302, "stop of {} requested{}"),
+    SWITCHOVER_WITHOUT_REASON(2303, "switchover to {} requested"),
+    SWITCHOVER_REQUESTED(2303, "switchover to {} requested: {}"),
+    RESTART_REQUESTED(2304, "restart on {} requested"),
     RESTORE_OPERATION(2305, "restore of {}{}"),
     REMOVE_OPERATION(2306, "remove of {}{}"),
     RESTART_OPERATION(2307, "restart of {}{}"),
@@ -297,6 +308,7 @@ public enum MessageId {
     RESTORE_WAITS(3102, "{} is not restored yet: {}"),
     AWAITING_LONG_RELEASE(3102, "{} waits {} ms longer than the release time for the release of {} on {}"),
     AWAITED_LONG_RELEASE(3103, "waited {} ms beyond the release time for the release of {} on {}"),
+    REMOVING_BY_FORCE(3104, "{}; removing it by force"),
     MAY_STILL_RUN(3105, "{} may still run on {}"),
     MOVE_BLOCKED(3105, "{} may still run on {} and is not started elsewhere: {}"),
     RELEASE_BLOCKED(3105, "{} may still run on {}: {}. Next: {}"),
@@ -309,6 +321,12 @@ public enum MessageId {
     RELEASE_FAILED(3108, "could not release all resources: {}; trying again, and starting nothing until it works"),
     LEFTOVER_BLOCKS_NODE(3108, "{} starts nothing until it has stopped what is left of {}: {}"),
     RELEASE_CONFIRMED(3109, "confirmed: nothing of {} runs on {}"),
+    RELEASE_LATE(3110, "the release of {} took {} ms, and {} ms are allowed for it"),
+    END_OF_PROCESSES_LATE(3110, "the end of all processes took {} ms, and {} ms are allowed for it"),
+    EARLIER_GUARD_RUNS(3111, "an earlier guard is still releasing what this node held"),
+    STEPS_NOT_KEPT(3112, "release steps cannot be kept in {}"),
+    STEPS_REWRITTEN(3113, "the release steps of {} had been deleted or damaged in {}"),
+    WATCHDOG_UNUSABLE(3114, "the watchdog {} cannot be used"),
     CANNOT_RESET(3123, "{} cannot reset its machine, so a service whose forced stop is late could run twice"),
     WATCHDOG_TOO_SLOW(3115, "the watchdog {} takes {} s to reboot this machine"),
     NO_CONTROL_GROUPS(3116, "the guard cannot stop a service that clears its environment or changes its user"),
@@ -371,6 +389,7 @@ public enum MessageId {
     DEPENDENCY_REMOVED(5106, "{} no longer needs {}"),
     NODE_PARAMETERS_SET(5107, "{} parameters for {} set: {}{}"),
     PARAMETERS_SET(5107, "{} parameters set: {}{}{}"),
+    PARAMETERS_REMOVED(5107, "{} parameters{} removed: {}{}"),
     REPLICATION_POLICY_SET(5108, "the replication policy of {} was changed"),
     COLOCATION_POLICY_SET(5108, "{} colocation policy set"),
     FAILOVER_POLICY_SET(5108, "{} failover policy set"),
@@ -382,6 +401,11 @@ public enum MessageId {
     SHARED_DISK_UNPROTECTED(5112, "the disk of {} has neither a reservation nor fencing before a takeover"),
 
     // Kits and plugins
+    KIT_ADDED(5201, "has a new kit {}, {}"),
+    KIT_CHANGED(5201, "has another version of kit {}: {}, before {}"),
+    KIT_GONE(5202, "has no kit {} any more"),
+    KIT_MISSING(5203, "its kit {} is missing"),
+    KIT_DIFFERS(5204, "its kit {} differs ({} there, {} on {})"),
     KIT_NOT_LOADED(5205, "kit {} cannot be loaded"),
     KIT_FILE_IGNORED(5206, "{} is ignored"),
     KIT_PUSHED(5207, "kit {} of {} was pushed to {}, push {}: {}, {} bytes"),
@@ -393,6 +417,7 @@ public enum MessageId {
     PLUGIN_NOT_IN_USE(5212, "plugin {} {} of the cluster is not in use"),
     TOO_MANY_KITS(5213, "too many kits to report to the other nodes"),
     CANNOT_BE_RESTORED(5214, "{} cannot be restored: {}"),
+    SYSTEM_DIFFERS(5215, "its operating system is {}, not {}"),
     REMOVE_NOT_CONFIRMED(5216, "the remove of {} is not confirmed"),
     CHECK_NOT_PROVEN(5217, "the check of {} is not proven"),
     KIT_HOST_DOWN(5218, "the kit-host does not work"),
@@ -469,31 +494,54 @@ public enum MessageId {
     LONG_WITHOUT_PROTECTION(8114, "{} has had no protection for {}"),
     PROTECTION_BACK(8115, "{} has protection again after {}"),
     INCIDENT_OVER(8170, "the incident {} of {} is over"),
+
+    // Reasons and other parts of a message, which have no number
+    MODE_ONLINE("online"),
+    MODE_DRAINED("drained: it hands over its resources and gets no new ones"),
+    MODE_MAINTENANCE(
+            "in maintenance: it keeps its resources, and none is checked, recovered or moved. If ark is stopped there, they keep running, unprotected until it is started again"),
+    MODE_MAINTENANCE_ON_WINDOWS(
+            "in maintenance: it keeps its resources, and none is checked, recovered or moved. If ark is stopped there, Windows stops them, too"),
+    MODE_MAINTENANCE_AND_DRAINED("in maintenance, and stays drained"),
+    LAST_WILL("its process ended, and its guard has released what ark tracks"),
+    OWNER_RESTARTED("{} was restarted"),
+    NODE_STARTING("{} is starting, and nothing of an earlier run may be left"),
+    NODE_LEFT("{} left the cluster cleanly"),
+    START_UNCONFIRMED("restore reported success, but quickCheck does not confirm it yet: {}"),
+    CHECK_FAILED("quickCheck failed, {} of {} in a row: {}"),
+    CHECK_INCONCLUSIVE("the last quickCheck was inconclusive: {}"),
+    CHECK_UNANSWERED("no answer to quickCheck, {} of {} in a row: {}"),
+    SERVICE_SILENT("no answer to quickCheck, {} in a row: {}"),
+    SILENT_SERVICE_STAYS("no answer to quickCheck, and no other node is left to try, so it stays here: {}"),
+    TARGET_MISSED("in service on {}, not on {}"),
+    NOT_BACK_AFTER_DRILL("{} is not back on {}. Next: ark switchover {} --to {}"),
+    PLAN_NOT_REHEARSED("its plan"),
     ;
 
-    private static final Map<String, MessageId> BY_TEMPLATE = new TreeMap<>();
+    private static final Map<String, MessageId> BY_NAME =
+            Stream.of(values()).collect(Collectors.toUnmodifiableMap(MessageId::name, id -> id));
 
-    static {
-        for (var id : values()) {
-            BY_TEMPLATE.put(id.template, id);
-        }
-    }
-
-    private final int number;
+    private final String number;
     private final String template;
 
     MessageId(int number, String template) {
-        this.number = number;
+        this.number = "ARK" + number;
         this.template = template;
     }
 
-    static @Nullable MessageId withTemplate(String template) {
-        return BY_TEMPLATE.get(template);
+    MessageId(String template) {
+        this.number = "";
+        this.template = template;
     }
 
-    /** The number as logs and monitors have it, such as {@code ARK1101}. */
+    /** Returns null for a constant that only other versions have. */
+    public static @Nullable MessageId named(String name) {
+        return BY_NAME.get(name);
+    }
+
+    /** The number as logs and monitors have it, such as {@code ARK1101}; empty if it has none. */
     public String number() {
-        return "ARK" + number;
+        return number;
     }
 
     public String template() {

@@ -1,7 +1,5 @@
 package io.genericark.core;
 
-import java.util.List;
-
 /** Measures and shortens the texts that the replicated state keeps. Replicas decide by these results, so a change needs a {@code Feature}. */
 public final class StoredText {
     /** Ends a text that was shortened. */
@@ -51,19 +49,19 @@ public final class StoredText {
         return text.substring(0, Character.isLowSurrogate(text.charAt(end)) ? Math.max(0, end - 1) : end) + MARK;
     }
 
-    /** Shortens a message to about {@code most} bytes. Only its values are cut, so that it keeps its codes and can be translated. */
+    /** Shortens a message to about {@code most} bytes. Only its values are cut, so that it keeps its ids and can be translated. */
     public static Message shortened(Message message, long most) {
         var excess = bytes(message) - most;
         var values = message.values();
-        if (excess <= 0 || (values.isEmpty() && message.code() != null)) {
+        if (excess <= 0 || (values.isEmpty() && !message.name().isEmpty())) {
             return message;
         }
         if (values.isEmpty() || values.size() > MOST_VALUES) {
-            return new Message(shortened(message.text(), most), List.of(), null, message.isLiteral());
+            return message.withText(shortened(message.text(), most));
         }
         var share = Math.max(LEAST_PER_VALUE, most / values.size());
         var shorter = values.stream().map(value -> shortened(value, Math.max(share, bytes(value) - excess)));
-        return new Message(message.template(), shorter.toList(), message.code());
+        return message.withValues(shorter.toList());
     }
 
     /** Whether the stored text is the whole one, or a shortened form of it. */

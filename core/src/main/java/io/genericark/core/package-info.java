@@ -13,13 +13,10 @@
  * <p>The texts that users read are values, too:
  *
  * <ul>
- *   <li>A {@link Message} is a constant template with values. Its {@link MessageId} gives it a number and a translation, which are
- *       looked up where it is shown. A {@link MessageCause} may change the number.
- *   <li>A decision recognizes a message by its {@link MessageCode}, never by its words. Formats older than level 7 have no codes, and
- *       store the sentence that {@link LegacyTexts} freezes instead.
- *   <li>{@code Message.unstructured} and {@code Message.dynamic} carry a text that has no template: that of an earlier version or
- *       format level, of the kit-host, of the guard or of an exception. {@code messages.MessageParser} reads such English back, but
- *       only to show it.
+ *   <li>A {@link Message} is a constant template with values. Its {@link MessageId} is stored with it, and gives it a number and a
+ *       translation. Code recognizes a message by that id, never by its words.
+ *   <li>{@code Message.unstructured} and {@code Message.dynamic} carry a text that has no template: that of the kit-host, of the guard or
+ *       of an exception. It has no id. {@code messages.MessageParser} reads such English back, but only to translate it.
  *   <li>{@code ArchitectureTest} lists the classes that call these two methods. It does not list those that pass an exception, or
  *       those that give a string to the shell's methods for printing and failing.
  * </ul>

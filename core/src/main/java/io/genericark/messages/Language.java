@@ -1,8 +1,6 @@
 package io.genericark.messages;
 
-import io.genericark.core.LegacyTexts;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,12 +42,6 @@ public enum Language {
         private static Map<String, String> byEnglishTemplate() {
             var translations =
                     JsonMapper.shared().readValue(resource("ja.json"), new TypeReference<HashMap<String, String>>() {});
-            for (var code : MessageCode.values()) {
-                var id = code.id();
-                if (id != null && translations.containsKey(id.name())) { // it is stored in its frozen words
-                    translations.put(LegacyTexts.worded(Message.of(code)).template(), translations.get(id.name()));
-                }
-            }
             for (var id : MessageId.values()) {
                 var translation = translations.remove(id.name());
                 if (translation != null) {
@@ -103,7 +95,7 @@ public enum Language {
     }
 
     public String text(Message message) {
-        return this == ENGLISH ? message.text() : japanese(LegacyTexts.worded(message));
+        return this == ENGLISH ? message.text() : japanese(message);
     }
 
     /** An advice with a line for each way that it offers. Only ark's templates are divided, never a value or the words of a kit. */
@@ -111,9 +103,7 @@ public enum Language {
         if (advice.values().isEmpty()) {
             return List.of(text(advice));
         }
-        var message = this == ENGLISH
-                ? advice
-                : translated(LegacyTexts.worded(advice)).orElse(advice);
+        var message = this == ENGLISH ? advice : translated(advice).orElse(advice);
         var ways = new ArrayList<>(List.of(new StringBuilder()));
         var next = new AtomicInteger();
         var marks = PLACE_OR_NEXT_WAY.matcher(message.template());

@@ -1,6 +1,7 @@
 package io.genericark.messages;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,13 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads English back, for a text that arrives without its template: what earlier versions have stored or send, and what arrives as a string
- * from the kit-host, the guard or an exception. No decision uses it. Of several readings it takes the one that leaves
+ * Reads English back, to translate a text that arrives without its template: from the kit-host, the guard or an exception. What it
+ * returns has no id, so no decision and no number depends on it. Of several readings it takes the one that leaves
  * the least text unexplained, and that rest becomes a literal. Thread-safe.
  */
 public final class MessageParser {
@@ -44,6 +46,11 @@ public final class MessageParser {
             "{} was restarted",
             "{} was skipped: {}");
 
+    private static final Set<String> NUMBERED = Stream.of(MessageId.values())
+            .filter(id -> !id.number().isEmpty())
+            .map(MessageId::template)
+            .collect(Collectors.toUnmodifiableSet());
+
     /** Limits the work for one text. What is not read by then stays as it is. */
     private static final int MOST_STEPS = 20_000;
 
@@ -64,7 +71,7 @@ public final class MessageParser {
                     + END_OF_REASON);
 
     /** Where a reason or advice may follow a sentence. */
-    static final Pattern END_OF_CLAUSE = Pattern.compile("[:;.,]( |\\z)| \\(|\\z");
+    public static final Pattern END_OF_CLAUSE = Pattern.compile("[:;.,]( |\\z)| \\(|\\z");
 
     /** Stands for the spaces of a user's reason, which so is one word. */
     private static final char GLUE = '\uFFFF';
@@ -115,7 +122,7 @@ public final class MessageParser {
     }
 
     /** The longest of the templates with which the text begins. A reason or advice may follow it. */
-    Optional<String> beginning(String text) {
+    public Optional<String> beginning(String text) {
         return templates.stream()
                 .filter(template -> template.words() > 0 && template.begins(text))
                 .map(Template::text)
@@ -167,7 +174,7 @@ public final class MessageParser {
         private @Nullable Reading fill(Template template, String text, int from, List<Reading> values) {
             var place = values.size();
             if (place == template.places()) {
-                return (text.equals(own) && template.words() > 0) || isCredible(template, text, values)
+                return (text.equals(own) && template.words() > 0) || isCredible(template, values)
                         ? whole(template, values)
                         : null;
             }
@@ -218,7 +225,7 @@ public final class MessageParser {
         }
     }
 
-    private static boolean isCredible(Template template, String text, List<Reading> values) {
+    private static boolean isCredible(Template template, List<Reading> values) {
         if (template.words() < DISTINCT_WORDS && template.text().contains("Next")) {
             var advice = values.getLast(); // that of a kit keeps its label
             return advice.isKnown() || Template.isNames(advice.message().text());
@@ -228,7 +235,7 @@ public final class MessageParser {
                 || hasKnownClause(template, values)
                 || isEnding(template)
                 || (template.words() > 0 && isAmount(values))
-                || (template.words() > 0 && !MessageCatalogue.numberOf(text).isEmpty());
+                || NUMBERED.contains(template.text());
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -89,7 +90,7 @@ class CodecTest {
 
     @Test
     void aMessageIsStoredWithItsValues() {
-        var joined = new ClusterEvent(7, 9, Severity.INFO, "a", Message.of("{} joined", "a"), "");
+        var joined = new ClusterEvent(7, 9, Severity.INFO, "a", Message.of(MessageId.NODE_JOINED, "a"), "");
         assertThat(Codec.mapper().writeValueAsString(joined))
                 .contains("\"text\":{\"template\":\"{} joined\",\"values\":[\"a\"]}");
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes a record with every component filled, by reflection, so that a component added later is in the tests too. */
 final class Samples {
     private static final List<Class<?>> STORED_AS_TEXT =
-            List.of(Diagnostic.class, ResourceStatus.class, Command.Report.class);
+            List.of(Command.GiveUp.class, Diagnostic.class, ResourceStatus.class, Command.Report.class);
 
     private Samples() {}
 

@@ -51,8 +51,7 @@ final class StateDigest {
 
         @Override
         public void serialize(Message message, JsonGenerator to, SerializationContext context) {
-            var code = message.code();
-            to.writeString(code == null ? "" : code.name());
+            to.writeString(EarlierMessages.hasCode(message) ? message.name() : "");
         }
     }
 }

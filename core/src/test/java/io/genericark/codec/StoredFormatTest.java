@@ -49,7 +49,11 @@ class StoredFormatTest {
     @ParameterizedTest
     @MethodSource("earlierLevels")
     void atAnEarlierLevelNothingIsWrittenThatOlderNodesDoNotRead(int level) throws IOException {
-        assertThat(lines(level)).as("what is new belongs into FormatLevels").isEqualTo(writtenAt(level));
+        assertThat(lines(level).stream().map(StoredFormatTest::unmarked))
+                .as("what is new belongs into FormatLevels")
+                .containsExactlyElementsOf(writtenAt(level).stream()
+                        .map(StoredFormatTest::unmarked)
+                        .toList());
     }
 
     @ParameterizedTest
@@ -64,6 +68,11 @@ class StoredFormatTest {
                         .isEqualTo(line);
             }
         }
+    }
+
+    /** A literal among the values of a message may be a string, or a template without values. Every level reads both. */
+    private static String unmarked(String line) {
+        return line.replaceAll("\\{\"template\":(\"text with [^}]*\"),\"values\":\\[]}", "$1");
     }
 
     static IntStream earlierLevels() {
@@ -83,7 +92,7 @@ class StoredFormatTest {
             var type = row.type();
             var command = (Command) Samples.full(type, level);
             if (FormatLevels.of(command) <= level) {
-                lines.add(text(Codec.encode(new Submission(command, "admin", 0))));
+                lines.add(text(Codec.encode(new Submission(command, "admin", 0), level)));
                 collect(type, level, enums);
             }
         }

@@ -25,11 +25,11 @@ class StoredTextTest {
     @Test
     void aMessageKeepsItsCodeAndItsNames() {
         var tag = "t".repeat(80);
-        var whole = Message.of(MessageCode.GIVEN_UP, "quickCheck", tag, "node-a", "x".repeat(5_000));
+        var whole = Message.of(MessageId.GIVEN_UP, "quickCheck", tag, "node-a", "x".repeat(5_000));
 
         var shorter = StoredText.shortened(StoredText.shortened(whole, 4_000), 120);
 
-        assertThat(shorter.code()).isEqualTo(MessageCode.GIVEN_UP);
+        assertThat(shorter.id()).isEqualTo(MessageId.GIVEN_UP);
         assertThat(shorter.values()).startsWith(Message.of("quickCheck"), Message.dynamic(tag), Message.of("node-a"));
         assertThat(shorter.text()).hasSizeLessThan(250);
         assertThat(StoredText.standsFor(shorter.text(), whole.text())).isTrue();

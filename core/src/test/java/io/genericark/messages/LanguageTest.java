@@ -5,13 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
-import java.util.Collections;
+import io.genericark.core.MessageId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LanguageTest {
@@ -20,7 +18,7 @@ class LanguageTest {
             strings = {"夜間作業 CHG-1234; node-a is lost", "in maintenance", "a is lost. Next: $1 {}", "drill 3; a is lost"
             })
     void aUsersReasonStaysAsItIs(String reason) {
-        var why = Message.of(MessageCode.SWITCHOVER_REQUESTED, "b", reason);
+        var why = Message.of(MessageId.SWITCHOVER_REQUESTED, "b", reason);
         var event = Message.of("{} moves to {}, epoch {}: {}", "web", "b", 2, why);
         var expected = "web を b へ移動します（エポック 2）: b へのスイッチオーバー要求: " + reason;
 
@@ -35,21 +33,10 @@ class LanguageTest {
     void aUsersReasonStaysAsItIsEvenIfTheClusterGivesTheSame() {
         var own = Message.of("scheduled for {}", "02:00");
 
-        assertThat(JAPANESE.text(Message.of(MessageCode.SWITCHOVER_REQUESTED, "b", own.text())))
+        assertThat(JAPANESE.text(Message.of(MessageId.SWITCHOVER_REQUESTED, "b", own.text())))
                 .endsWith(": scheduled for 02:00");
-        assertThat(JAPANESE.text(Message.of(MessageCode.SWITCHOVER_REQUESTED, "b", own)))
+        assertThat(JAPANESE.text(Message.of(MessageId.SWITCHOVER_REQUESTED, "b", own)))
                 .doesNotContain("scheduled");
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void aMessageWithACodeHasTheSameNumberAndTranslationInOtherWords(MessageCode code) {
-        var places = Message.of(code).template().split("\\{}", -1).length - 1;
-        var today = Message.of(code, Collections.nCopies(places, "x").toArray());
-        var reworded = new Message("in other words" + " {}".repeat(places), today.values(), code);
-
-        assertThat(JAPANESE.text(reworded)).isEqualTo(JAPANESE.text(today)).containsPattern("[^ -~]");
-        assertThat(MessageCatalogue.numberOf(reworded)).isEqualTo(MessageCatalogue.numberOf(today.text()));
     }
 
     @ParameterizedTest
@@ -58,14 +45,8 @@ class LanguageTest {
         assertThat(JAPANESE.text("{} is lost: {}", "b", value)).isEqualTo("b を喪失しました: " + value);
         assertThat(JAPANESE.text("{}", value)).isEqualTo(value);
         assertThat(MessageCatalogue.numberOf(Message.of("{}: {}", value, "x"))).isEmpty();
-        assertThat(MessageCatalogue.numberOf(Message.of("{} moves to {}, epoch {}: {}", "web", "b", 2, value)))
+        assertThat(MessageCatalogue.numberOf(Message.of(MessageId.SERVICE_MOVED, "web", "b", 2, value)))
                 .isEqualTo("ARK2201");
-    }
-
-    @Test
-    void anEventOfAnEarlierVersionHasItsNumberAlthoughItsStateIsAValue() {
-        assertThat(MessageCatalogue.numberOf(Message.of("{} is {} on {}: {}", "web", "OSF", "a", "b is lost")))
-                .isEqualTo("ARK2104");
     }
 
     @ParameterizedTest

@@ -2,7 +2,7 @@ package io.genericark.scenario;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -194,7 +194,7 @@ final class CommandText {
             }
             case "report-kit-host" -> {
                 var n = living(w);
-                var down = Diagnostic.error(Message.of(MessageCode.KIT_HOST_DOWN), Message.EMPTY, Message.EMPTY);
+                var down = Diagnostic.error(Message.of(MessageId.KIT_HOST_DOWN), Message.EMPTY, Message.EMPTY);
                 yield new Command.ReportNode(n.node, n.incarnation, w.takes("down") ? List.of(down) : List.of());
             }
             case "report-strays" -> {

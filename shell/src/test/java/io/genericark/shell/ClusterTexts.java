@@ -2,7 +2,6 @@ package io.genericark.shell;
 
 import io.genericark.config.TimingBudget;
 import io.genericark.config.TimingConfig.Profile;
-import io.genericark.core.resource.ResourceState;
 import io.genericark.shell.SourceTexts.Text;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,12 +52,7 @@ final class ClusterTexts {
                 SOURCES.argument("/core/src/", "tx\\.addEvent", 2),
                 SOURCES.template("/core/src/", "step\\.note", 1),
                 SOURCES.template("/NodeStep", "note", 1),
-                SOURCES.result("/KitCommands", "change").stream()
-                        .map(change -> new Text(change.file(), SourceTexts.VALUE + " " + change.text()))
-                        .toList(),
-                Stream.of(ResourceState.values())
-                        .map(state -> new Text("ResourceState", "web is " + state + " on a"))
-                        .toList(),
+                SOURCES.result("/KitCommands", "change"),
                 SOURCES.result("/DataCopies", "problem"),
                 SOURCES.result("/ChangeProblems", "progress"),
                 SOURCES.result("/MissingDependency", "what"),
@@ -69,7 +63,6 @@ final class ClusterTexts {
                 SOURCES.result("/OperationText", "what"),
                 SOURCES.result("/QuorumView", "problem"),
                 SOURCES.argument("/alert/Alert\\.", "new Alert", 7),
-                SOURCES.argument("/guard/", "new Answer\\.Notice", 0),
                 titles());
     }
 
@@ -78,7 +71,7 @@ final class ClusterTexts {
         return all(
                 headlines(),
                 diagnostics(),
-                arguments("/guard/", "new Answer\\.Notice", 1, 2),
+                arguments("/guard/", "new Answer\\.Notice", 2, 3),
                 arguments("/alert/Alert\\.", "new Alert", 8, 8),
                 arguments("/TestMessages", "Alert\\.test", 2, 2),
                 arguments("/core/src/", "Problem\\.(error|warning)", 4, 4),

@@ -2,6 +2,7 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.codec.EarlierMessages;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.messages.Language;
@@ -72,20 +73,7 @@ class ClusterTextsTest {
     void everyEventProblemAndAlertInTheSourcesHasANumber() {
         assertThat(ClusterTexts.headlines())
                 .hasSizeGreaterThan(400)
-                .filteredOn(each -> numberOf(each.text()).isEmpty() && needsNumber(each))
-                .as("give each a MessageId, as CONTRIBUTING.md says")
-                .isEmpty();
-    }
-
-    @Test
-    void theTitleOfAProblemOrAnAlertHasTheNumberOfAConstant() {
-        assertThat(ClusterTexts.titles())
-                .filteredOn(ClusterTextsTest::needsNumber)
-                .hasSizeGreaterThan(100)
-                .filteredOn(title -> title.message()
-                        .parts()
-                        .flatMap(part -> Stream.ofNullable(part.id()))
-                        .noneMatch(id -> id.number().equals(numberOf(title.text()))))
+                .filteredOn(each -> MessageCatalogue.numberOf(each.message()).isEmpty() && needsNumber(each))
                 .as("give each a MessageId, as CONTRIBUTING.md says")
                 .isEmpty();
     }
@@ -111,10 +99,6 @@ class ClusterTextsTest {
                 .isEmpty();
     }
 
-    private static String numberOf(String text) {
-        return MessageCatalogue.numberOf(Message.unstructured(text));
-    }
-
     private static boolean needsNumber(Text headline) {
         return !isPassedOn(headline) && REASONS.stream().noneMatch(call(headline)::startsWith);
     }
@@ -135,7 +119,8 @@ class ClusterTextsTest {
 
         assertThat(JsonMapper.shared().readTree(recorded).findValuesAsString("text"))
                 .isNotEmpty()
-                .noneMatch(text -> numberOf(text).isEmpty());
+                .noneMatch(text -> MessageCatalogue.numberOf(EarlierMessages.sentence(text))
+                        .isEmpty());
     }
 
     @Test

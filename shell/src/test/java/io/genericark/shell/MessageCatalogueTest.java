@@ -96,8 +96,11 @@ class MessageCatalogueTest {
                 .distinct()
                 .flatMap(text -> templates(parser.parseOwn(text)))
                 .forEach(used::add);
-        used.addAll(Files.readAllLines(ROOT.resolve("shell/src/test/resources/earlier-texts.txt")));
-        MessageCatalogue.get().entries().forEach(entry -> used.addAll(entry.templates()));
+        MessageCatalogue.get()
+                .entries()
+                .forEach(entry -> entry.wordings().stream()
+                        .flatMap(wording -> wording.forms().stream())
+                        .forEach(form -> used.add(form.template())));
         Stream.<Enum<?>[]>of(
                         Change.Kind.values(),
                         NodeRole.values(),

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.codec.FormatLevels;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
@@ -420,7 +419,7 @@ class ProtectionTest extends WithWebService {
                         .verdict())
                 .isEqualTo(Verdict.PROTECTED);
 
-        cluster.findProblem(Diagnostic.error(Message.of(MessageCode.KIT_HOST_DOWN), Message.EMPTY, Message.EMPTY));
+        cluster.findProblem(Diagnostic.error(Message.of(MessageId.KIT_HOST_DOWN), Message.EMPTY, Message.EMPTY));
 
         assertThat(ProtectionRow.all(new ClusterSnapshot(state, cluster.report(), 0))
                         .getFirst()

@@ -195,8 +195,7 @@ final class SourceTexts {
             case IdentifierTree name -> variable(name.getName().toString(), scope(name), depth + 1);
             case MemberSelectTree id
             when id.getExpression().toString().equals("MessageId") ->
-                List.of(Message.literal(
-                        MessageId.valueOf(id.getIdentifier().toString()).template()));
+                List.of(Message.of(MessageId.valueOf(id.getIdentifier().toString())));
             case MemberSelectTree empty when empty.toString().equals("Message.EMPTY") -> List.of(Message.EMPTY);
             case MemberSelectTree member ->
                 named(
@@ -208,9 +207,6 @@ final class SourceTexts {
                         .map(source -> variable(member.getIdentifier().toString(), new Scope(source, null), depth + 1))
                         .orElse(UNKNOWN);
             case MethodInvocationTree call -> call(call, depth);
-            case NewClassTree constant
-            when scope(constant).source().name().equals("MessageCode") ->
-                of(constant.getArguments().getFirst(), depth);
             default -> UNKNOWN;
         };
     }
@@ -304,7 +300,8 @@ final class SourceTexts {
                         (first, value) ->
                                 Stream.concat(first.stream(), Stream.of(value)).toList());
             }
-            variants.forEach(values -> all.add(new Message(template.text(), values)));
+            variants.forEach(values -> all.add(
+                    template.id() == null ? new Message(template.text(), values) : template.withValues(values)));
         }
         return all;
     }

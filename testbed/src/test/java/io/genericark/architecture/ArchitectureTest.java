@@ -262,11 +262,22 @@ class ArchitectureTest {
     void onlyTheFallbacksForPlainTextKnowTheMessageParser() {
         holds(noClasses()
                 .that()
-                .haveNameNotMatching(ROOT + "messages.(MessageParser|TextNumbers|Language)(\\$.*)?")
+                .haveNameNotMatching(ROOT + "(messages.(MessageParser|Language)|codec.EarlierMessages)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(ROOT + "messages.MessageParser.*")
                 .because("a new message has a MessageId or a template, and is not read back"));
+    }
+
+    @Test
+    void onlyTheReadersOfStoredDataFindAMessageByItsWords() {
+        holds(noClasses()
+                .that()
+                .haveNameNotMatching(ROOT + "(codec.(EarlierMessages|MessageJson)|alert.Alert)(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(ROOT + "codec.EarlierMessages.*")
+                .because("a message has had its id since it was made or read"));
     }
 
     /** The list only gets shorter. */
@@ -287,11 +298,7 @@ class ArchitectureTest {
                         .map(access -> access.getOriginOwner().getName().replaceAll("^" + ROOT + "|\\$.*", ""))
                         .distinct())
                 .as("pass ark's own words as a Message with a template, and those of others as a plain value")
-                .contains(
-                        "core.Diagnostic",
-                        "messages.CatalogueEntry",
-                        "node.execution.KitDiagnostics",
-                        "shell.render.AuditText")
+                .contains("core.Diagnostic", "node.execution.KitDiagnostics", "shell.render.AuditText")
                 .isSubsetOf(allowed);
     }
 
@@ -304,7 +311,7 @@ class ArchitectureTest {
                         + "\\.equals\\((?:\"|(?:\\w+\\.)?[A-Z_]{2,}\\b(?<!NONE))|matcher\\(\\w+\\.(?:text|what|why|reason|note)\\(");
 
         assertThat(sourcesWith(matching, "core", "runtime", "shell", "plugins"))
-                .as("give the message a MessageCode, or make the fact a field")
+                .as("give the message a MessageId, or make the fact a field")
                 .contains(ROOT + "process.SystemErrors")
                 .isSubsetOf(READ_WORDS.stream().map(name -> ROOT + name).toList());
     }

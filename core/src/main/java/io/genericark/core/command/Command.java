@@ -657,13 +657,13 @@ public sealed interface Command {
             long epoch,
             Tag tag,
             Action action,
-            String reason,
+            Message reason,
             long silentMillis,
             @Nullable SortedSet<Tag> unchanged)
             implements Command {
         public GiveUp(
                 NodeId node, long incarnation, long epoch, Tag tag, Action action, String reason, long silentMillis) {
-            this(node, incarnation, epoch, tag, action, reason, silentMillis, null);
+            this(node, incarnation, epoch, tag, action, Message.dynamic(reason), silentMillis, null);
         }
 
         public GiveUp(NodeId node, long incarnation, long epoch, Tag tag, Action action, String reason) {

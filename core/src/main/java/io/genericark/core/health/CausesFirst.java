@@ -1,6 +1,5 @@
 package io.genericark.core.health;
 
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
@@ -31,7 +30,7 @@ final class CausesFirst {
 
     private static boolean isUnfit(ClusterNode node) {
         return node.health().sick()
-                || node.problems().stream().anyMatch(problem -> problem.title().is(MessageCode.CUT_OFF));
+                || node.problems().stream().anyMatch(problem -> problem.title().is(MessageId.CUT_OFF));
     }
 
     private static boolean hasServices(ClusterState state, ClusterNode node) {
@@ -42,7 +41,7 @@ final class CausesFirst {
     private static boolean costsOnlyRedundancy(ClusterState state, Problem problem) {
         var id = problem.title().id();
         return id == MessageId.LINK_DOWN
-                || problem.title().is(MessageCode.STORE_UNUSABLE)
+                || problem.title().is(MessageId.STORE_UNUSABLE)
                 || id == MessageId.NODE_SUSPECTED_BY_MINORITY
                 || (id == MessageId.NODE_IS_LOST && isWitness(state, problem));
     }

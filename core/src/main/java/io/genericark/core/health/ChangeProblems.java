@@ -64,7 +64,7 @@ public final class ChangeProblems {
         return switch (change.stage()) {
             case PROPOSED ->
                 Message.of(
-                        "a change of the timing to {} waits for {}",
+                        MessageId.TIMING_AWAITS_NODES,
                         change.to().words(),
                         unanswered.isEmpty()
                                 ? Message.of("the last change of voters to be confirmed")

@@ -1,9 +1,7 @@
 package io.genericark.core.health;
 
 import io.genericark.core.Diagnostic;
-import io.genericark.core.LegacyTexts;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
@@ -141,7 +139,7 @@ public final class ClusterProblems {
                 }
             }
             case LEFT -> presence("stopped", id, Message.of(MessageId.NODE_WAS_STOPPED, id), start);
-            case LEAVING -> presence("leaving", id, Message.of(MessageCode.NODE_STOPPING, id), Remedies.followEvents());
+            case LEAVING -> presence("leaving", id, Message.of(MessageId.NODE_STOPPING, id), Remedies.followEvents());
             case JOINED -> {
                 if (!node.suspectedBy().isEmpty()) {
                     presence(
@@ -176,7 +174,7 @@ public final class ClusterProblems {
                 Diagnostic.hasAdvice(found.why()) ? Advice.NONE : Advice.of(Remedies.inspect("ark node show {}", node));
         return new Problem(
                 Kind.FINDING,
-                "problem " + node + " " + found.severity() + " " + LegacyTexts.worded(found.title()),
+                "problem " + node + " " + found.severity() + " " + found.what(),
                 found.severity(),
                 node.value(),
                 Message.of(MessageId.NODE_PROBLEM, node, found.title()),

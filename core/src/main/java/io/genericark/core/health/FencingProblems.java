@@ -2,7 +2,6 @@ package io.genericark.core.health;
 
 import io.genericark.core.DurationText;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
@@ -155,7 +154,7 @@ public final class FencingProblems {
                 Remedies.why(id),
                 Remedies.work(Remedy.Task.START_NODE, id, "start ark or its machine again"));
         var holder = state.store() == null ? null : state.store().holder();
-        return holder == null || holder.equals(id) || state.node(id).cause().is(MessageCode.LAST_WILL)
+        return holder == null || holder.equals(id) || state.node(id).cause().is(MessageId.LAST_WILL)
                 ? usual
                 : Advice.choice(
                         "{}; {}",

@@ -52,6 +52,6 @@ final class RefusalText {
         }
         var values = new ArrayList<>(refusal.values());
         values.set(0, node);
-        return new Message(refusal.template(), values, refusal.code());
+        return refusal.withValues(values);
     }
 }

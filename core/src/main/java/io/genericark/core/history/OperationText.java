@@ -2,8 +2,6 @@ package io.genericark.core.history;
 
 import com.google.errorprone.annotations.CompileTimeConstant;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCause;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +36,7 @@ final class OperationText {
             case RESTORE -> Message.of(MessageId.RESTORE_OPERATION, name, place(" on {}", goal));
             case NODE_JOINED -> Message.of(MessageId.NODE_JOINED, name);
             case NODE_STOPPED ->
-                open ? Message.of(MessageCode.NODE_STOPPING, name) : Message.of(MessageId.NODE_WAS_STOPPED, name);
+                open ? Message.of(MessageId.NODE_STOPPING, name) : Message.of(MessageId.NODE_WAS_STOPPED, name);
             case NODE_LOST -> Message.of(MessageId.NODE_WAS_LOST, name);
             case NODE_SUSPECTED -> Message.of(open ? MessageId.NODE_IS_SUSPECTED : MessageId.NODE_WAS_SUSPECTED, name);
             case DRILL -> operation.steps().kept().getLast().message();
@@ -65,7 +63,7 @@ final class OperationText {
         return switch (operation.kind()) {
             case FAILOVER, RECOVERY, SWITCHOVER, SWITCHBACK, RESTORE, RESTART ->
                 route.missed()
-                        ? Message.of(MessageCause.TARGET_MISSED, route.to(), route.asked())
+                        ? Message.of(MessageId.TARGET_MISSED, route.to(), route.asked())
                         : Message.of("in service");
             case REMOVE -> Message.of("out of service");
             case NODE_SUSPECTED -> Message.of("heard again");

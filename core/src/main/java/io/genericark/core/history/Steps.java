@@ -56,19 +56,17 @@ public record Steps(List<ClusterEvent> kept, int leftOut) {
                 event.by());
     }
 
-    /** Shortens a long message. One with codes keeps them, and only its values are cut. */
+    /** Shortens a long message. One with ids keeps them, and only its values are cut. */
     private static Message shortened(Message message) {
         var text = message.text();
         if (text.length() <= LONGEST_TEXT) {
             return message;
         }
-        if (message.hasCodes()) {
-            return new Message(
-                    message.template(),
-                    message.values().stream().map(Steps::shortened).toList(),
-                    message.code());
+        if (message.parts().anyMatch(part -> !part.name().isEmpty())) {
+            return message.withValues(
+                    message.values().stream().map(Steps::shortened).toList());
         }
         var end = Character.isHighSurrogate(text.charAt(LONGEST_TEXT - 1)) ? LONGEST_TEXT - 1 : LONGEST_TEXT;
-        return new Message(text.substring(0, end) + "...", List.of(), null, message.isLiteral());
+        return message.withText(text.substring(0, end) + "...");
     }
 }

@@ -2,7 +2,7 @@ package io.genericark.core.kit;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import java.util.Optional;
@@ -138,7 +138,7 @@ public final class KitHostRestarts {
         }
         var next = Message.of(
                 "ark logs --node {}; check the load, the free memory and ark.kit-host in ark.conf there", self);
-        return Optional.of(Diagnostic.error(Message.of(MessageCode.KIT_HOST_DOWN), why, next))
+        return Optional.of(Diagnostic.error(Message.of(MessageId.KIT_HOST_DOWN), why, next))
                 .filter(_ -> safeguards.contains(Safeguard.KIT_HOST_FAILURE_IS_REPORTED));
     }
 }

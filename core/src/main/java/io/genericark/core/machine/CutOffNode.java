@@ -1,7 +1,7 @@
 package io.genericark.core.machine;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Phase;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CutOffNode {
     /** What such a node reports about itself. */
-    public static final Message PROBLEM = Message.of(MessageCode.CUT_OFF);
+    public static final Message PROBLEM = Message.of(MessageId.CUT_OFF);
 
     private CutOffNode() {}
 
@@ -59,7 +59,7 @@ public final class CutOffNode {
     /** A suspicion is no obstacle: one cut link causes it for as long as it lasts, and the service is of no use where it is. */
     private static boolean canTake(ClusterState state, Hierarchy hierarchy, ClusterNode node) {
         return Candidates.obstacle(state, hierarchy, node.id()) == null
-                && node.problems().stream().noneMatch(problem -> problem.title().is(MessageCode.CUT_OFF))
+                && node.problems().stream().noneMatch(problem -> problem.title().is(MessageId.CUT_OFF))
                 && !state.placementOf(hierarchy.key()).failedOn().containsKey(node.id());
     }
 

@@ -1,7 +1,6 @@
 package io.genericark.core.machine;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -234,7 +233,7 @@ public final class DrillChecks {
     static Optional<Message> elsewhere(ClusterState state, DrillRun run) {
         return DrillReturn.displaced(state, run).entrySet().stream().findFirst().map(home -> {
             var name = Hierarchies.of(state, home.getKey()).name();
-            return Message.of(MessageCode.NOT_BACK_AFTER_DRILL, name, home.getValue(), name, home.getValue());
+            return Message.of(MessageId.NOT_BACK_AFTER_DRILL, name, home.getValue(), name, home.getValue());
         });
     }
 

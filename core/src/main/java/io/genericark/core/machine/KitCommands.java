@@ -1,6 +1,7 @@
 package io.genericark.core.machine;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.PersistentMap;
 import io.genericark.core.Severity;
@@ -62,11 +63,11 @@ final class KitCommands {
 
     private static Message change(String name, @Nullable KitVersion before, @Nullable KitVersion after) {
         if (after == null) {
-            return Message.of("has no kit {} any more", name);
+            return Message.of(MessageId.KIT_GONE, name);
         }
         return before == null
-                ? Message.of("has a new kit {}, {}", name, after.text())
-                : Message.of("has another version of kit {}: {}, before {}", name, after.text(), before.text());
+                ? Message.of(MessageId.KIT_ADDED, name, after.text())
+                : Message.of(MessageId.KIT_CHANGED, name, after.text(), before.text());
     }
 
     private static Message listed(NodeId node, List<Message> changes) {

@@ -87,7 +87,7 @@ final class ParameterCommands {
                 Severity.INFO,
                 c.tag(),
                 Message.of(
-                        "{} parameters{} removed: {}{}",
+                        MessageId.PARAMETERS_REMOVED,
                         c.tag(),
                         where,
                         names(c.names()),

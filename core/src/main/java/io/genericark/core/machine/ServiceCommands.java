@@ -1,7 +1,6 @@
 package io.genericark.core.machine;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
@@ -129,8 +128,8 @@ final class ServiceCommands {
                     health.verdict().about(c.to()));
         }
         var why = reason.text().isBlank()
-                ? Message.of("switchover to {} requested", c.to())
-                : Message.of(MessageCode.SWITCHOVER_REQUESTED, c.to(), reason);
+                ? Message.of(MessageId.SWITCHOVER_WITHOUT_REASON, c.to())
+                : Message.of(MessageId.SWITCHOVER_REQUESTED, c.to(), reason);
         var isPrepared = c.overlook() == KitOverride.NOTHING && PlannedMoves.applies(tx, hierarchy);
         if (isPrepared
                 && requested
@@ -176,7 +175,7 @@ final class ServiceCommands {
                     inability,
                     c.tag());
         }
-        var requested = Message.of("restart on {} requested", owner);
+        var requested = Message.of(MessageId.RESTART_REQUESTED, owner);
         var why = c.reason().isEmpty() ? requested : Message.of("{}: {}", requested, Message.literal(c.reason()));
         tx.placement(hierarchy, placement.cleared(owner).releasing(owner, why, tx.atMillis));
         ReleaseConfirmations.asked(tx, hierarchy);

@@ -1,7 +1,6 @@
 package io.genericark.core.machine;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
@@ -39,7 +38,7 @@ final class StoreChanges {
         }
         requireTwoNodes(tx);
         tx.reconfiguration = tx.reconfiguration.withStore(new StoreChange(c.id(), c.address(), new TreeSet<>()));
-        tx.addEvent(Severity.INFO, tx.cluster, Message.of(MessageCode.STORE_CHOSEN, c.address()));
+        tx.addEvent(Severity.INFO, tx.cluster, Message.of(MessageId.STORE_CHOSEN, c.address()));
     }
 
     /** Requires exactly two voting nodes. Both have to look for the new store, and to confirm that the earlier one no longer votes. */
@@ -84,7 +83,7 @@ final class StoreChanges {
                     Severity.WARNING,
                     tx.cluster,
                     Message.of(
-                            MessageCode.STORE_NOT_CHANGED,
+                            MessageId.STORE_NOT_CHANGED,
                             answer.node(),
                             pending.address(),
                             Message.unstructured(answer.objection())));

@@ -1,7 +1,7 @@
 package io.genericark.core.node;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Tracking;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -84,12 +84,12 @@ public record LocalResource(
         if (deep.warning().isEmpty()) {
             return warning;
         }
-        if (warning.code() == null) {
+        if (warning.id() == null) {
             return Message.dynamic(warning.isEmpty() ? deep.warning() : warning + "; " + deep.warning());
         }
         var values = new ArrayList<>(warning.values()); // the last one is the reason
         values.add(Message.dynamic(values.removeLast() + "; " + deep.warning()));
-        return new Message(warning.template(), values, warning.code());
+        return warning.withValues(values);
     }
 
     /** When the next action is due without another event. */
@@ -221,20 +221,20 @@ public record LocalResource(
 
     /** Keeps the resource in service after an inconclusive check. */
     public LocalResource checkInconclusive(long now, long nextCheck, String why) {
-        return in(now, nextCheck, Message.of(MessageCode.CHECK_INCONCLUSIVE, Message.unstructured(why)), null, streak);
+        return in(now, nextCheck, Message.of(MessageId.CHECK_INCONCLUSIVE, Message.unstructured(why)), null, streak);
     }
 
     /** Keeps the resource in service after a check that the service did not answer. */
     public LocalResource unanswered(long now, long nextCheck, int enough, String why) {
         var checks = streak.withoutAnswer(sinceChecked(now));
-        var note = Message.of(MessageCode.CHECK_UNANSWERED, checks.unanswered(), enough, Message.unstructured(why));
+        var note = Message.of(MessageId.CHECK_UNANSWERED, checks.unanswered(), enough, Message.unstructured(why));
         return in(now, nextCheck, note, null, checks);
     }
 
     public LocalResource checkFailed(long now, long nextCheck, int enough, String why) {
         var checks = streak.withFailure(sinceChecked(now));
         var count = reportedFailures(checks.failures(), enough);
-        var note = Message.of(MessageCode.CHECK_FAILED, count, enough, Message.unstructured(why));
+        var note = Message.of(MessageId.CHECK_FAILED, count, enough, Message.unstructured(why));
         return in(now, nextCheck, note, null, checks);
     }
 

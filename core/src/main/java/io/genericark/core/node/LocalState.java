@@ -1,7 +1,7 @@
 package io.genericark.core.node;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.resource.Action;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
@@ -100,8 +100,8 @@ public sealed interface LocalState {
 
         Message message() {
             return stage == Stage.STAYS
-                    ? Message.of(MessageCode.SILENT_SERVICE_STAYS, Message.unstructured(why))
-                    : Message.of(MessageCode.SERVICE_SILENT, times, Message.unstructured(why));
+                    ? Message.of(MessageId.SILENT_SERVICE_STAYS, Message.unstructured(why))
+                    : Message.of(MessageId.SERVICE_SILENT, times, Message.unstructured(why));
         }
     }
 

@@ -1,7 +1,6 @@
 package io.genericark.core.node;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCause;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.PersistentMap;
@@ -106,7 +105,7 @@ public record NodeView(
     public static StepResult started(
             NodeId self, long incarnation, Timing timing, QuorumLoss quorumLoss, Set<Safeguard> safeguards, long now) {
         var turn = new NodeStep(first(self, incarnation, timing, quorumLoss, safeguards, now), now);
-        turn.releaseAll(Severity.INFO, Message.of(MessageCause.NODE_STARTING, self));
+        turn.releaseAll(Severity.INFO, Message.of(MessageId.NODE_STARTING, self));
         return turn.end(now);
     }
 

@@ -34,7 +34,7 @@ enum Bearing {
 
     static Bearing of(Diagnostic problem) {
         var id = problem.title().id();
-        // The guard's notices arrive as plain text. They tell of releases, not of restores.
+        // A problem that only another version knows has no id here.
         var bearing = id == null ? HARMLESS : of(id);
         return bearing == NOT_REPORTED ? FAULTY_NODE : bearing;
     }
@@ -147,8 +147,48 @@ enum Bearing {
                     METRICS_NOT_WRITTEN,
                     METRICS_NOT_SERVED,
                     METRICS_FAILED,
+                    RELEASE_LATE,
+                    END_OF_PROCESSES_LATE,
+                    EARLIER_GUARD_RUNS,
+                    STEPS_NOT_KEPT,
+                    STEPS_REWRITTEN,
+                    WATCHDOG_UNUSABLE,
                     HISTORY_NOT_WRITTEN -> HARMLESS;
             case NODE_JOINED,
+                    NODE_MODE_CHANGED,
+                    CLOCK_JUMPED,
+                    TIMING_AWAITS_NODES,
+                    FAILOVER_APPROVED,
+                    FAILOVER_REJECTED,
+                    SWITCHOVER_WITHOUT_REASON,
+                    SWITCHOVER_REQUESTED,
+                    RESTART_REQUESTED,
+                    REMOVING_BY_FORCE,
+                    PARAMETERS_REMOVED,
+                    KIT_ADDED,
+                    KIT_CHANGED,
+                    KIT_GONE,
+                    KIT_MISSING,
+                    KIT_DIFFERS,
+                    SYSTEM_DIFFERS,
+                    MODE_ONLINE,
+                    MODE_DRAINED,
+                    MODE_MAINTENANCE,
+                    MODE_MAINTENANCE_ON_WINDOWS,
+                    MODE_MAINTENANCE_AND_DRAINED,
+                    LAST_WILL,
+                    OWNER_RESTARTED,
+                    NODE_STARTING,
+                    NODE_LEFT,
+                    START_UNCONFIRMED,
+                    CHECK_FAILED,
+                    CHECK_INCONCLUSIVE,
+                    CHECK_UNANSWERED,
+                    SERVICE_SILENT,
+                    SILENT_SERVICE_STAYS,
+                    TARGET_MISSED,
+                    NOT_BACK_AFTER_DRILL,
+                    PLAN_NOT_REHEARSED,
                     NODE_REJOINED,
                     NODE_STOPPING,
                     NODE_STOPPING_UNPROTECTED,

@@ -2,7 +2,6 @@ package io.genericark.core.protection;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
@@ -41,7 +40,7 @@ public final class NodeFindings {
                             : Message.of("{} is in maintenance", owner),
                     Advice.of(Maintenance.end(state, hierarchy, node)));
         }
-        return coded(node, MessageCode.KIT_HOST_DOWN)
+        return withId(node, MessageId.KIT_HOST_DOWN)
                 .or(() -> reported(state, hierarchy, owner, Bearing.UNCHECKED_RESOURCE))
                 .flatMap(found ->
                         unchecked(Message.of("{} reports that {}", owner, found.statement()), advice(found, owner)));
@@ -97,9 +96,9 @@ public final class NodeFindings {
                 .map(found -> new NotProtected(Reason.STANDBY_FAULTY, found.statement(), advice(found, id)));
     }
 
-    private static Optional<Diagnostic> coded(ClusterNode node, MessageCode code) {
+    private static Optional<Diagnostic> withId(ClusterNode node, MessageId id) {
         return node.problems().stream()
-                .filter(problem -> problem.title().is(code))
+                .filter(problem -> problem.title().is(id))
                 .findFirst();
     }
 

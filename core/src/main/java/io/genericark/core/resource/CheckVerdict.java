@@ -1,7 +1,7 @@
 package io.genericark.core.resource;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 
 /** What the note of a resource says about its last quickCheck. */
 public enum CheckVerdict {
@@ -15,10 +15,10 @@ public enum CheckVerdict {
     UNKNOWN;
 
     public static CheckVerdict of(Message note) {
-        if (note.is(MessageCode.CHECK_UNANSWERED, MessageCode.SERVICE_SILENT, MessageCode.SILENT_SERVICE_STAYS)) {
+        if (note.is(MessageId.CHECK_UNANSWERED, MessageId.SERVICE_SILENT, MessageId.SILENT_SERVICE_STAYS)) {
             return UNANSWERED;
         }
-        return note.is(MessageCode.CHECK_FAILED) ? FAILED : note.is(MessageCode.CHECK_INCONCLUSIVE) ? UNKNOWN : NONE;
+        return note.is(MessageId.CHECK_FAILED) ? FAILED : note.is(MessageId.CHECK_INCONCLUSIVE) ? UNKNOWN : NONE;
     }
 
     /** The check did not show whether the resource is in service. */

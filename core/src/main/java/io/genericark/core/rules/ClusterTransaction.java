@@ -1,7 +1,6 @@
 package io.genericark.core.rules;
 
 import io.genericark.core.ClusterEvent;
-import io.genericark.core.LegacyTexts;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
@@ -250,7 +249,7 @@ public final class ClusterTransaction {
     }
 
     public void status(Tag tag, NodeId node, ResourceState state, String note) {
-        status(tag, node, state, has(Feature.MESSAGE_CODES) ? Message.dynamic(note) : LegacyTexts.read(note), atMillis);
+        status(tag, node, state, Message.dynamic(note), atMillis);
     }
 
     public void status(Tag tag, NodeId node, ResourceState state, Message note, long sinceMillis) {

@@ -144,9 +144,9 @@ public final class ReportLimits {
         return kept;
     }
 
-    /** Shortens a part of a diagnostic to the same text at every format level. */
+    /** Shortens a part of a diagnostic. One with an id keeps it. */
     private static Message cut(Message part, int most) {
-        if (part.code() != null) {
+        if (!part.name().isEmpty()) {
             return shortened(part, most);
         }
         return StoredText.bytes(part.text()) <= most ? part : Message.dynamic(shortened(part.text(), most));

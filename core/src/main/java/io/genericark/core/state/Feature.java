@@ -59,7 +59,7 @@ public enum Feature {
     /** The state has a digest of the commands that led to it. */
     LINEAGE(6),
 
-    /** The log and its snapshots have the codes of messages, in place of the sentences that 0.3.0 recognizes. */
+    /** The reason of a {@code GiveUp} is mere text. Before, its words say how the check has failed. */
     MESSAGE_CODES(7),
 
     /** A drill names the services that it may interrupt, ignores all others, and gives them back however it ends. */
@@ -97,8 +97,6 @@ public enum Feature {
     COMMON_KIT_FITS(8),
     /** A resource has no event of its own if the event of its service says the same under the same name. */
     SINGLE_STATE_EVENT(8),
-    /** Diagnostics and refusals keep their templates in the log, in its snapshots and in the replies of a node. */
-    PROBLEM_TEMPLATES(8),
 
     /** A copy that an operator accepts is tried although it has failed before, and its kit is told of the choice. */
     ACCEPTED_COPY_STARTS(9),
@@ -141,6 +139,8 @@ public enum Feature {
 
     /** The changes that one command of the shell makes to a definition are one entry of the log. */
     CHANGES_TOGETHER(11),
+    /** A message is stored and sent with its id, also the reason of a {@code GiveUp}. */
+    MESSAGE_IDS(11),
     /** Owners report how long their release steps may take, and the next owner waits for that. */
     AWAITED_RELEASE_STEPS(11),
     /** All services stop in order before the stop of a node ends the quorum ({@link QuorumEnd}). */

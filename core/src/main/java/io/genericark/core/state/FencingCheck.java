@@ -2,7 +2,7 @@ package io.genericark.core.state;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import java.util.List;
 
@@ -19,7 +19,7 @@ public record FencingCheck(long incarnation, List<Diagnostic> problems) {
 
     /** What a node reports that has found the settings to name another machine than its own. */
     public static Message wrongTarget(NodeId node) {
-        return Message.of(MessageCode.WRONG_FENCING_TARGET, node);
+        return Message.of(MessageId.WRONG_FENCING_TARGET, node);
     }
 
     /**
@@ -28,7 +28,7 @@ public record FencingCheck(long incarnation, List<Diagnostic> problems) {
      */
     public static boolean isAbout(Diagnostic problem, NodeId target) {
         var values = problem.title().values();
-        return problem.title().is(MessageCode.WRONG_FENCING_TARGET)
+        return problem.title().is(MessageId.WRONG_FENCING_TARGET)
                 ? problem.title().equals(wrongTarget(target))
                 : values.size() < 2 || values.get(1).equals(Message.literal(target.value()));
     }

@@ -110,10 +110,9 @@ public final class StateSize {
         return ENTRY + of(problem.title()) + of(problem.reason()) + of(problem.advice());
     }
 
-    /** Each nested template counts as an entry. A diagnostic of an earlier format level has none. */
+    /** Each nested template counts as an entry. */
     private static long of(Message text) {
-        var nested = text.parts()
-                .filter(part -> part.code() == null && !part.values().isEmpty());
+        var nested = text.parts().filter(part -> !part.values().isEmpty());
         return bytes(text) + ENTRY * nested.count();
     }
 

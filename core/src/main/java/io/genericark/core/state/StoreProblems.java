@@ -2,7 +2,6 @@ package io.genericark.core.state;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import java.util.Optional;
 
@@ -11,12 +10,11 @@ public final class StoreProblems {
     private StoreProblems() {}
 
     public static Diagnostic withLease(Diagnostic cause) {
-        return Diagnostic.warning(Message.of(MessageCode.STORE_UNUSABLE), cause.statement(), cause.advice());
+        return Diagnostic.warning(Message.of(MessageId.STORE_UNUSABLE), cause.statement(), cause.advice());
     }
 
     public static Diagnostic withoutLease(Diagnostic cause) {
-        return Diagnostic.error(
-                Message.of(MessageCode.STORE_UNUSABLE_WITHOUT_LEASE), cause.statement(), cause.advice());
+        return Diagnostic.error(Message.of(MessageId.STORE_UNUSABLE_WITHOUT_LEASE), cause.statement(), cause.advice());
     }
 
     public static Message beingAdded(String place) {
@@ -25,7 +23,7 @@ public final class StoreProblems {
 
     /** Whether this problem of a node says that it cannot count on the store. */
     public static boolean isUnusable(Diagnostic problem) {
-        return problem.title().is(MessageCode.STORE_UNUSABLE, MessageCode.STORE_UNUSABLE_WITHOUT_LEASE);
+        return problem.title().is(MessageId.STORE_UNUSABLE, MessageId.STORE_UNUSABLE_WITHOUT_LEASE);
     }
 
     /** Whether this problem says that the two nodes are parted, which explains the lost node and the lack of quorum. For views only. */

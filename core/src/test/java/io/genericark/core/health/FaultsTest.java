@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -56,7 +55,7 @@ class FaultsTest {
         report(
                 A,
                 error(Message.of(MessageId.STORE_HOLDER_CUT_OFF, A)),
-                warning(Message.of(MessageCode.CUT_OFF)),
+                warning(Message.of(MessageId.CUT_OFF)),
                 warning(Message.of(MessageId.STORE_AND_PEER_NEEDED, A)));
 
         assertThat(faults()).singleElement().satisfies(fault -> {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
@@ -51,13 +51,13 @@ class InconclusiveCheckTest {
 
     @Test
     void nothingIsKnownSinceTheFirstCheckThatShowedNothingWhateverItsWords() {
-        assertThat(report(2_000, ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled, request 1"))
+        assertThat(report(2_000, ResourceState.ISU, Message.of(MessageId.CHECK_INCONCLUSIVE, "throttled, request 1"))
                         .events())
                 .hasSize(1);
-        assertThat(report(3_000, ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled, request 2"))
+        assertThat(report(3_000, ResourceState.ISU, Message.of(MessageId.CHECK_INCONCLUSIVE, "throttled, request 2"))
                         .events())
                 .isEmpty();
-        assertThat(report(4_000, ResourceState.ISU, Message.of(MessageCode.CHECK_UNANSWERED, 1, 3, "read timed out"))
+        assertThat(report(4_000, ResourceState.ISU, Message.of(MessageId.CHECK_UNANSWERED, 1, 3, "read timed out"))
                         .events())
                 .isEmpty();
 
@@ -68,9 +68,9 @@ class InconclusiveCheckTest {
 
     @Test
     void aChangeOfTheStateIsAnEventAndNothingIsKnownSinceTheFirstCheck() {
-        report(2_000, ResourceState.ISU, Message.of(MessageCode.CHECK_UNANSWERED, 2, 3, "read timed out"));
+        report(2_000, ResourceState.ISU, Message.of(MessageId.CHECK_UNANSWERED, 2, 3, "read timed out"));
 
-        var stays = report(3_000, ResourceState.ILLSTATE, Message.of(MessageCode.SERVICE_SILENT, 3, "read timed out"));
+        var stays = report(3_000, ResourceState.ILLSTATE, Message.of(MessageId.SERVICE_SILENT, 3, "read timed out"));
 
         assertThat(stays.events())
                 .extracting(ClusterEvent::text)
@@ -82,13 +82,13 @@ class InconclusiveCheckTest {
     @Test
     void anotherWarningBeginsAnew() {
         report(2_000, ResourceState.ISU, "a replica lags behind");
-        assertThat(report(3_000, ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled"))
+        assertThat(report(3_000, ResourceState.ISU, Message.of(MessageId.CHECK_INCONCLUSIVE, "throttled"))
                         .events())
                 .hasSize(1);
         assertThat(state.statusOf(WEB, A).sinceMillis()).isEqualTo(3_000);
 
         report(4_000, ResourceState.ISP, "");
-        report(5_000, ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled"));
+        report(5_000, ResourceState.ISU, Message.of(MessageId.CHECK_INCONCLUSIVE, "throttled"));
         assertThat(state.statusOf(WEB, A).sinceMillis()).isEqualTo(5_000);
     }
 }

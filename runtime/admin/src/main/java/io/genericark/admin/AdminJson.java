@@ -54,7 +54,7 @@ public final class AdminJson {
 
     /** Streams a message as JSON without a copy in memory, because a reply may hold the whole state. The writer stays open. */
     static void write(Object message, int formatLevel, Writer out) {
-        var writer = Codec.replyWriter(formatLevel).without(StreamWriteFeature.AUTO_CLOSE_TARGET);
+        var writer = Codec.writer(formatLevel).without(StreamWriteFeature.AUTO_CLOSE_TARGET);
         try (var json = new JsonGeneratorDelegate(writer.createGenerator(out), false) {
             @Override
             public JsonGenerator writeEndObject() {

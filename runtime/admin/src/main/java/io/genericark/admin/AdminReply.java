@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Traceable.Trace;
 import io.genericark.audit.AuditEntry;
-import io.genericark.codec.FormerText;
 import io.genericark.codec.SubmitResult;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
@@ -25,8 +24,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import tools.jackson.databind.annotation.JsonDeserialize;
-import tools.jackson.databind.annotation.JsonSerialize;
 
 /** A node's reply. */
 public sealed interface AdminReply {
@@ -303,14 +300,7 @@ public sealed interface AdminReply {
     record Fenced() implements AdminReply {}
 
     /** The request failed, or its result is unknown. */
-    record Failed(
-            Failure failure,
-
-            @JsonProperty("text")
-            @JsonSerialize(using = FormerText.Serializer.class)
-            @JsonDeserialize(using = FormerText.Deserializer.class)
-            Message message)
-            implements AdminReply {
+    record Failed(Failure failure, @JsonProperty("text") Message message) implements AdminReply {
         /** The message in English. */
         public String text() {
             return message.text();

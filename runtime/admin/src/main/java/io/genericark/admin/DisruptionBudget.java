@@ -2,7 +2,7 @@ package io.genericark.admin;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
@@ -125,14 +125,14 @@ public record DisruptionBudget(ClusterState state, NodeReport report) {
     /** The index at which the log first knew that the node would be stopped; 0 when the event is no longer kept. */
     private long plannedAt(ClusterNode node) {
         if (node.hasMaintenance()) {
-            return latest(node, MessageCode.NODE_MODE_CHANGED);
+            return latest(node, MessageId.NODE_MODE_CHANGED);
         }
         return node.presence() == MembershipState.LEAVING
-                ? latest(node, MessageCode.NODE_STOPPING, MessageCode.NODE_STOPPING_UNPROTECTED)
+                ? latest(node, MessageId.NODE_STOPPING, MessageId.NODE_STOPPING_UNPROTECTED)
                 : NOT_PLANNED;
     }
 
-    private long latest(ClusterNode node, MessageCode... codes) {
+    private long latest(ClusterNode node, MessageId... codes) {
         return state.events().stream()
                 .filter(event -> event.subject().equals(node.id().value())
                         && event.message().is(codes))

@@ -33,9 +33,9 @@ public final class RehearsalFile {
         }
     }
 
-    public void write(RehearsalLog log) {
+    public void write(RehearsalLog log, int formatLevel) {
         try {
-            file.replace(Codec.mapper().writeValueAsBytes(log));
+            file.replace(Codec.writer(formatLevel).writeValueAsBytes(log));
         } catch (IOException e) {
             LOG.warn("cannot save the results of rehearsals; a restart would forget them: {}", e.getMessage());
         }

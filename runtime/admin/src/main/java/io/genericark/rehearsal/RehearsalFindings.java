@@ -2,7 +2,7 @@ package io.genericark.rehearsal;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,7 +16,7 @@ public record RehearsalFindings(List<String> plan, List<Diagnostic> problems, Li
     public static final RehearsalFindings NONE = new RehearsalFindings(List.of(), List.of(), List.of());
 
     /** The entry in {@code unchecked} that says that the kit could not make its plan. */
-    public static final Message PLAN = Message.of(MessageCode.PLAN_NOT_REHEARSED);
+    public static final Message PLAN = Message.of(MessageId.PLAN_NOT_REHEARSED);
 
     public RehearsalFindings {
         plan = List.copyOf(plan);

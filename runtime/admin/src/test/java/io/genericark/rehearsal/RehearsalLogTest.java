@@ -2,6 +2,7 @@ package io.genericark.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.Tag;
@@ -144,7 +145,7 @@ class RehearsalLogTest {
         night(LAB);
         night(LAB, OFFICE);
         try (var directory = StateDirectory.open(dir)) {
-            new RehearsalFile(directory).write(log);
+            new RehearsalFile(directory).write(log, FormatLevels.NEWEST);
 
             assertThat(new RehearsalFile(directory).read()).isEqualTo(log);
 

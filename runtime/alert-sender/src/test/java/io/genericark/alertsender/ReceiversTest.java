@@ -10,6 +10,7 @@ import io.genericark.alert.Destination;
 import io.genericark.aws.calls.AwsClients;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.kitclient.secrets.Masking;
 import io.genericark.messages.Language;
 import io.genericark.testing.ZonalEndpoint;
@@ -64,7 +65,8 @@ class ReceiversTest {
     private static final String SENTENCE =
             "[prod] OK: web failed over from node-a to node-b in 2.1 s: node-a is lost. Next: ark history 4713";
     private static final String AWKWARD = "'\"\\ $&;,=:{}<>%+*#";
-    private static final Alert MOVED = alert("web failed over from node-a to node-b in 2.1 s");
+    private static final Alert MOVED =
+            alert(Message.of(MessageId.FAILED_OVER_FROM_TO, "web", "node-a", "node-b", Message.of("{} s", "2.1")));
 
     private static final Alert DOWN = Alert.begun(
                     "4713",
@@ -78,8 +80,11 @@ class ReceiversTest {
     private Path directory = Path.of("");
 
     private static Alert alert(String what) {
-        var text = Diagnostic.warning(
-                Message.unstructured(what), Message.of("node-a is lost"), Message.of("ark history 4713"));
+        return alert(Message.unstructured(what));
+    }
+
+    private static Alert alert(Message what) {
+        var text = Diagnostic.warning(what, Message.of("node-a is lost"), Message.of("ark history 4713"));
         return Alert.ended("4713", AlertKind.FAILOVER, "web", text, 1_766_600_000_000L, 1_766_600_002_100L)
                 .from("prod", "node-b");
     }

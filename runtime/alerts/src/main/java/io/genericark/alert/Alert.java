@@ -1,5 +1,6 @@
 package io.genericark.alert;
 
+import io.genericark.codec.EarlierMessages;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
@@ -69,7 +70,13 @@ public record Alert(
     public Alert {
         alerts = List.copyOf(alerts);
         outcome = Objects.requireNonNullElse(outcome, usualOutcome(kind, state, severity));
-        diagnostic = Objects.requireNonNullElse(diagnostic, Diagnostic.unstructured(severity, what, why, next));
+        diagnostic = Objects.requireNonNullElseGet(
+                diagnostic,
+                () -> new Diagnostic(
+                        severity,
+                        EarlierMessages.sentence(what),
+                        Message.unstructured(why),
+                        Message.unstructured(next)));
     }
 
     private static Outcome usualOutcome(AlertKind kind, State state, Severity severity) {

@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.genericark.api.KitException;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.Severity;
 import io.genericark.kitclient.secrets.Masking;
 import io.genericark.kitclient.secrets.SecretParameters;
@@ -69,7 +69,7 @@ public record Destination(
 
     /** The message that this destination cannot be reached. */
     public Message unreached() {
-        return Message.of(MessageCode.DESTINATION_UNREACHED, name);
+        return Message.of(MessageId.DESTINATION_UNREACHED, name);
     }
 
     /** The destination's address for display, without what may be secret in it: of a webhook's URL, only the host. */

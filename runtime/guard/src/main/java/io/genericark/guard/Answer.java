@@ -1,7 +1,9 @@
 package io.genericark.guard;
 
+import java.util.List;
+
 /** What the guard tells the node. */
-sealed interface Answer {
+public sealed interface Answer {
     /** Running, with this scheduling. */
     record Ready(Priority priority) implements Answer {}
 
@@ -35,8 +37,36 @@ sealed interface Answer {
     /** The guard was scheduled this much later than its timer. */
     record Late(long millis) implements Answer {}
 
-    /** A notice for the operator: what is wrong, why it matters, and what to do next. */
-    record Notice(String what, String why, String next) implements Answer {}
+    /**
+     * A notice for the operator: what is wrong, why it matters, and what to do next.
+     *
+     * @param values those of its kind
+     */
+    record Notice(Kind kind, List<String> values, String why, String next) implements Answer {
+        /** What is wrong. The guard cannot use the node's messages, so it has words of its own for its log. */
+        public enum Kind {
+            RELEASE_LATE("the release of %s took %s ms, and %s ms are allowed for it"),
+            END_OF_PROCESSES_LATE("the end of all processes took %s ms, and %s ms are allowed for it"),
+            EARLIER_GUARD_RUNS("an earlier guard is still releasing what this node held"),
+            STEPS_NOT_KEPT("release steps cannot be kept in %s"),
+            STEPS_REWRITTEN("the release steps of %s had been deleted or damaged in %s"),
+            WATCHDOG_UNUSABLE("the watchdog %s cannot be used");
+
+            private final String format;
+
+            Kind(String format) {
+                this.format = format;
+            }
+        }
+
+        public Notice {
+            values = List.copyOf(values);
+        }
+
+        public String what() {
+            return String.format(kind.format, values.toArray());
+        }
+    }
 
     /** Does not quit, because it still holds this. */
     record Held(String what) implements Answer {}

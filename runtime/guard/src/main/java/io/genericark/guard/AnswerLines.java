@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Answers as lines of text. */
 final class AnswerLines {
@@ -37,8 +38,10 @@ final class AnswerLines {
                 "removed " + LineEscape.of(tag) + " " + words(outcome, "failed");
             case Answer.NothingFound(String tag) -> "nothing-found " + LineEscape.of(tag);
             case Late(long millis) -> "late " + millis;
-            case Notice(String what, String why, String next) ->
-                "notice " + LineEscape.of(what) + " " + LineEscape.of(why) + " " + LineEscape.of(next);
+            case Notice(Notice.Kind kind, List<String> values, String why, String next) ->
+                Stream.concat(Stream.of(why, next), values.stream())
+                        .map(LineEscape::of)
+                        .collect(Collectors.joining(" ", "notice " + kind + " ", ""));
             case Held(String what) -> "held " + oneLine(what);
             case Refused(String why) -> "refused " + oneLine(why);
         };
@@ -110,10 +113,14 @@ final class AnswerLines {
 
     private static Notice notice(String text) {
         List<String> words = List.of(text.split(" ", -1));
-        if (words.size() != 3) {
+        if (words.size() < 3) {
             throw new IllegalArgumentException("'" + text + "' is not a notice");
         }
-        return new Notice(LineEscape.text(words.get(0)), LineEscape.text(words.get(1)), LineEscape.text(words.get(2)));
+        return new Notice(
+                Notice.Kind.valueOf(words.get(0)),
+                words.stream().skip(3).map(LineEscape::text).toList(),
+                LineEscape.text(words.get(1)),
+                LineEscape.text(words.get(2)));
     }
 
     private static String oneLine(String text) {

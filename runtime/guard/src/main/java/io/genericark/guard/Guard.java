@@ -287,7 +287,7 @@ public final class Guard implements AutoCloseable {
             case Answer.Removed(String tag, ReleaseOutcome outcome) -> listener.onRemoved(tag, outcome);
             case Answer.NothingFound(String tag) -> listener.onNothingFound(tag);
             case Answer.Late(long millis) -> listener.onLate(millis);
-            case Answer.Notice(String what, String why, String next) -> listener.onNotice(what, why, next);
+            case Answer.Notice notice -> listener.onNotice(notice);
             case Answer.Held(String what) -> {
                 ending = false;
                 listener.onStillHeld(what);

@@ -33,7 +33,7 @@ public interface GuardListener {
     void onLate(long millis);
 
     /** What is wrong, why it matters, and what the operator should do next; also the notices of an earlier guard that no node has received. */
-    void onNotice(String what, String why, String next);
+    void onNotice(Answer.Notice notice);
 
     /** The guard did not {@link Guard#quit}, because of this. */
     void onStillHeld(String what);

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -97,7 +98,8 @@ public final class GuardMain {
         Optional<ReleaseLock> lock = ReleaseLock.takeOver(directory, PATIENCE);
         while (lock.isEmpty()) {
             output.answer(new Answer.Notice(
-                    "an earlier guard is still releasing what this node held",
+                    Answer.Notice.Kind.EARLIER_GUARD_RUNS,
+                    List.of(),
                     "nothing is started here before it has ended",
                     "see its log; if it does not go on, end it: fuser -k " + directory.resolve("lock")));
             lock = ReleaseLock.takeOver(directory, PATIENCE);
@@ -124,7 +126,8 @@ public final class GuardMain {
             return Watchdog.open(Path.of(device));
         } catch (IOException e) {
             output.answer(new Answer.Notice(
-                    "the watchdog " + device + " cannot be used",
+                    Answer.Notice.Kind.WATCHDOG_UNUSABLE,
+                    List.of(device.toString()),
                     e + "; nothing reboots this machine when guard and node hang",
                     "load its kernel module, end what else uses it, or correct ark.guard.watchdog"));
             return Watchdog.NONE;

@@ -28,9 +28,11 @@ final class Lateness {
         }
         long seconds = (long) Math.ceil(millis * RESERVE / 1_000);
         boolean processes = took.tag().isEmpty();
+        var taken = Long.toString(millis);
+        var allowed = Long.toString(took.allowedMillis());
         return Optional.of(new Answer.Notice(
-                (processes ? "the end of all processes" : "the release of " + took.tag()) + " took " + millis
-                        + " ms, and " + took.allowedMillis() + " ms are allowed for it",
+                processes ? Answer.Notice.Kind.END_OF_PROCESSES_LATE : Answer.Notice.Kind.RELEASE_LATE,
+                processes ? List.of(taken, allowed) : List.of(took.tag(), taken, allowed),
                 "two nodes may have acted for " + late + " ms",
                 processes
                         ? "see what kept this machine busy; if it stays so, allow more time:"

@@ -3,6 +3,7 @@ package io.genericark.guard;
 import io.genericark.release.HeldFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -20,7 +21,8 @@ final class StepWriter {
                 String now = refresh(files, directory, notices);
                 if (!now.isEmpty() && !now.equals(problem)) {
                     notices.accept(new Answer.Notice(
-                            "release steps cannot be kept in " + directory,
+                            Answer.Notice.Kind.STEPS_NOT_KEPT,
+                            List.of(directory.toString()),
                             now,
                             "make this directory writable; until then only the guard's memory has them"));
                 }
@@ -40,8 +42,8 @@ final class StepWriter {
             SortedSet<String> lost = files.refresh();
             if (!lost.isEmpty()) {
                 notices.accept(new Answer.Notice(
-                        "the release steps of " + String.join(", ", lost) + " had been deleted or damaged in "
-                                + directory,
+                        Answer.Notice.Kind.STEPS_REWRITTEN,
+                        List.of(String.join(", ", lost), directory.toString()),
                         "the guard has written them again; without them a node that dies goes on holding its resources",
                         "keep clean-up jobs, such as systemd-tmpfiles, away from this directory"));
             }

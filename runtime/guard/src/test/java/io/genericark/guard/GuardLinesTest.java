@@ -44,7 +44,9 @@ class GuardLinesTest {
                 new Answer.Removed("my web", left),
                 new Answer.Removed("受注\u3000二\n+%20", new ReleaseOutcome.Done()),
                 new Answer.Late(3),
-                new Answer.Notice("what", "why it matters", ""),
+                new Answer.Notice(
+                        Answer.Notice.Kind.STEPS_REWRITTEN, List.of("a, b", "/run/my ark"), "why it matters", ""),
+                new Answer.Notice(Answer.Notice.Kind.EARLIER_GUARD_RUNS, List.of(), "why", ""),
                 new Answer.Held("2 processes"),
                 new Answer.Refused("because"));
     }

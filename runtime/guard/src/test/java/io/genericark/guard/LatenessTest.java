@@ -17,7 +17,8 @@ class LatenessTest {
     void aLongerOneIsNamedWithTheTimeInWhichTwoNodesMayHaveActedAndWithWhatToDeclare() {
         assertThat(Lateness.of(List.of(new Took("db", 3_900, 3_000), new Took("vip", 90, 500)), 100))
                 .containsExactly(new Answer.Notice(
-                        "the release of db took 4000 ms, and 3000 ms are allowed for it",
+                        Answer.Notice.Kind.RELEASE_LATE,
+                        List.of("db", "4000", "3000"),
                         "two nodes may have acted for 1000 ms",
                         "ark resource set db --policy release=6s"));
     }

@@ -54,8 +54,8 @@ final class RecordingListener implements GuardListener {
     }
 
     @Override
-    public void onNotice(String what, String why, String next) {
-        notices.add(new Answer.Notice(what, why, next));
+    public void onNotice(Answer.Notice notice) {
+        notices.add(notice);
     }
 
     @Override

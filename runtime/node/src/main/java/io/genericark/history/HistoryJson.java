@@ -2,6 +2,7 @@ package io.genericark.history;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.genericark.codec.Codec;
+import io.genericark.codec.MessageModule;
 import io.genericark.core.history.HistoryGap;
 import io.genericark.core.history.OpenOperations;
 import io.genericark.core.history.Operation;
@@ -20,6 +21,7 @@ final class HistoryJson {
     private static final String INDEX = "{\"index\":";
     private static final JsonMapper MAPPER = Codec.mapper()
             .rebuild()
+            .addModule(new MessageModule())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 

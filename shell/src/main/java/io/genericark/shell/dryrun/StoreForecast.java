@@ -1,6 +1,7 @@
 package io.genericark.shell.dryrun;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.HasVote;
 import io.genericark.core.state.ClusterStore;
@@ -33,7 +34,7 @@ record StoreForecast(ClusterSnapshot snapshot, ClusterStore store) {
     private void take(DryRun dryRun, List<NodeId> able) {
         var first = able.getFirst();
         if (store.isHeldBy(first)) {
-            note(dryRun, Message.of("{} has the vote of the store", first));
+            note(dryRun, Message.of(MessageId.STORE_VOTE_TAKEN, first));
             return;
         }
         var equals = able.stream().filter(node -> rank(node) == rank(first)).toList();

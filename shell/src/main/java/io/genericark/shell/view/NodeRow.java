@@ -3,6 +3,7 @@ package io.genericark.shell.view;
 import io.genericark.admin.NodeReport;
 import io.genericark.core.DurationText;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.Phase;
@@ -111,7 +112,7 @@ public record NodeRow(
     Message presenceText(ClusterSnapshot snapshot) {
         var known = snapshot.state().nodes().get(new NodeId(node));
         var is = state.equals("lost")
-                ? Message.of("{} is lost", node)
+                ? Message.of(MessageId.NODE_IS_LOST, node)
                 : Message.of("{} is {}", node, Message.dynamic(state));
         return known == null || known.cause().text().isEmpty()
                 ? is

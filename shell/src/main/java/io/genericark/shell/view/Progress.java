@@ -2,6 +2,7 @@ package io.genericark.shell.view;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.advice.ReleaseAdvice;
@@ -125,7 +126,7 @@ public sealed interface Progress {
                     && placement.epoch() == before.state().placementOf(tag).epoch();
             if (hasStayed && placement.move() == null && !to.equals(placement.owner())) {
                 return new Failed(Message.joined(List.of(
-                        Message.of("the switchover of {} to {} is cancelled", tag, to),
+                        Message.of(MessageId.SWITCHOVER_CANCELLED, tag, to),
                         toService(now, tag, null).message())));
             }
         }
@@ -136,7 +137,7 @@ public sealed interface Progress {
     private static Progress planned(ClusterSnapshot snapshot, Hierarchy hierarchy, Tag name) {
         var move = snapshot.state().placementOf(name).preparing().orElse(null);
         return move != null
-                ? new Going(Message.of("{} keeps running while its move to {} is prepared", name, move.to()))
+                ? new Going(Message.of(MessageId.PREPARING_MOVE, name, move.to()))
                 : new Failed(HealthProblems.planned(snapshot.state(), hierarchy)
                         .orElseThrow()
                         .message());

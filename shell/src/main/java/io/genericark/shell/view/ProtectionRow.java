@@ -83,7 +83,7 @@ public record ProtectionRow(
     /** A node without quorum does not know what has changed since it lost it. */
     private static ServiceProtection withoutQuorum(ClusterSnapshot snapshot, ServiceProtection service) {
         var unknown = new Protection.Unknown(
-                Message.of("{} has no quorum", snapshot.report().node()),
+                Message.of(MessageId.NO_QUORUM, snapshot.report().node()),
                 Advice.of(Remedies.inspect("ark cluster quorum")));
         return new ServiceProtection(service.name(), service.hierarchy(), service.owner(), null, unknown, List.of());
     }

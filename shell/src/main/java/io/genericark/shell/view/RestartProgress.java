@@ -1,6 +1,7 @@
 package io.genericark.shell.view;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.replication.Standby;
@@ -26,19 +27,16 @@ public final class RestartProgress {
                     Message.of("{} does not run, or is in maintenance. Next: ark node list", replica));
         }
         var obstacle = CopyObstacles.ofReplica(state, tag, replica);
-        var restarting = new Progress.Going(Message.of("the copy of {} on {} is being restarted", tag, replica));
+        var restarting = new Progress.Going(Message.of(MessageId.RESTARTING_COPY, tag, replica));
         var isUnchecked = state.replicationOf(tag).report().standby(replica).link() == Standby.Link.CONNECTING;
         return switch (restart.stage()) {
             case PENDING -> restarting;
             case FAILED ->
                 new Progress.Failed(Message.of(
-                        "the copy of {} on {} did not come back from its restart: {}",
-                        tag,
-                        replica,
-                        Message.unstructured(restart.detail())));
+                        MessageId.COPY_RESTART_FAILED, tag, replica, Message.unstructured(restart.detail())));
             case DONE ->
                 obstacle == null
-                        ? new Progress.Done(Message.of("the copy of {} on {} was restarted", tag, replica))
+                        ? new Progress.Done(Message.of(MessageId.COPY_RESTARTED, tag, replica))
                         : isUnchecked ? restarting : new Progress.Going(Message.of("{}: {}", replica, obstacle));
         };
     }

@@ -2,7 +2,7 @@ package io.genericark.shell.view;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 
 /** The progress of a change of the store. */
 public final class StoreChangeView {
@@ -34,11 +34,11 @@ public final class StoreChangeView {
                             : Message.of("both nodes look for {}", chosen.address()));
         }
         var dropped = state.events().reversed().stream()
-                .filter(event -> event.message()
-                        .is(MessageCode.STORE_CHOSEN, MessageCode.STORE_NOT_CHANGED, MessageCode.STORE_ADDED))
+                .filter(event ->
+                        event.message().is(MessageId.STORE_CHOSEN, MessageId.STORE_NOT_CHANGED, MessageId.STORE_ADDED))
                 .findFirst()
                 .map(ClusterEvent::message)
-                .filter(message -> message.is(MessageCode.STORE_NOT_CHANGED));
+                .filter(message -> message.is(MessageId.STORE_NOT_CHANGED));
         if (dropped.isPresent() || voting == null) {
             return new Progress.Failed(Message.of(
                     "{}. Next: ark history events",

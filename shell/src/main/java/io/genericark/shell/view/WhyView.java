@@ -183,7 +183,7 @@ public record WhyView(
                 ReleaseProblems.blocked(snapshot.state(), tag).stream()
                         .findFirst()
                         .map(Problem::message)
-                        .orElse(Message.of("{} is being removed on {}: {}", tag, placement.owner(), placement.cause()));
+                        .orElse(Message.of(MessageId.SERVICE_BEING_REMOVED, tag, placement.owner(), placement.cause()));
         };
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.process.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class SeLinuxCheckTest {
 
         assertThat(finding(0, MOVED))
                 .contains(Diagnostic.warning(
-                        Message.of("SELinux may keep systemd from starting ark"),
+                        Message.of(MessageId.SELINUX_MAY_BLOCK_START),
                         Message.of("/opt/ark/ark has the label {}", MOVED),
                         Message.of("restorecon -R /opt/ark")));
         assertThat(finding(0, "system_u:object_r:usr_t:s0"))

@@ -1,6 +1,6 @@
 package io.genericark.simulation;
 
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.Tag;
 import io.genericark.core.node.Effect;
 import io.genericark.core.node.StepResult;
@@ -124,7 +124,7 @@ final class LastingOverload implements Invariant {
         }
         require(
                 Objects.requireNonNull(before.nodes().get(broken)).problems().stream()
-                        .anyMatch(problem -> problem.title().is(MessageCode.KIT_HOST_DOWN)),
+                        .anyMatch(problem -> problem.title().is(MessageId.KIT_HOST_DOWN)),
                 "the status does not show that the kit-host of " + broken + " " + kind);
     }
 

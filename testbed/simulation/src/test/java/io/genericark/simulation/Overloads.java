@@ -1,6 +1,6 @@
 package io.genericark.simulation;
 
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.command.Command;
 import io.genericark.core.kit.KitHostRestarts;
@@ -166,7 +166,7 @@ final class Overloads {
             return true;
         }
         var problems = new ArrayList<>(node.problems());
-        problems.removeIf(problem -> problem.title().is(MessageCode.KIT_HOST_DOWN));
+        problems.removeIf(problem -> problem.title().is(MessageId.KIT_HOST_DOWN));
         if (overload != null) {
             overload.restarts.problem(machine.id, world.agenda.now()).ifPresent(problems::add);
         }

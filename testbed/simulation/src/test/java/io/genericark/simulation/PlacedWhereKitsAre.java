@@ -1,6 +1,6 @@
 package io.genericark.simulation;
 
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.KitVersion;
@@ -109,7 +109,7 @@ final class PlacedWhereKitsAre implements Invariant {
             for (var other : after.nodes().values()) {
                 if (SettledCheck.mayGetResources(other)
                         && other.suspectedBy().isEmpty()
-                        && other.problems().stream().noneMatch(p -> p.title().is(MessageCode.KIT_HOST_DOWN))
+                        && other.problems().stream().noneMatch(p -> p.title().is(MessageId.KIT_HOST_DOWN))
                         && !isOtherSystem(after, other.id(), target)
                         && !placement.failedOn().containsKey(other.id())
                         && isExtended(after, hierarchy, other.id())

@@ -1,6 +1,6 @@
 package io.genericark.simulation;
 
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.node.lease.StoreStatus;
 import java.util.Map;
@@ -49,7 +49,7 @@ final class StoreExcuses {
         return process != null
                 && StoreStatus.of(process.view(), machine.clock.read(world.agenda.now()))
                         .problem()
-                        .filter(problem -> problem.title().is(MessageCode.STORE_UNUSABLE))
+                        .filter(problem -> problem.title().is(MessageId.STORE_UNUSABLE))
                         .isPresent();
     }
 

@@ -1,6 +1,5 @@
 package io.genericark.simulation;
 
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.health.ClusterProblems;
@@ -72,7 +71,7 @@ final class TrueStatus {
         }
         if (problem.what().id() == MessageId.NODE_PROBLEM) {
             var title = problem.what().values().getLast();
-            return title.is(MessageCode.CUT_OFF)
+            return title.is(MessageId.CUT_OFF)
                     || (title.id() == MessageId.LINK_DOWN && !run.oracle.canDecide(subject))
                     || (title.id() != null && CAUSES.contains(title.id()));
         }

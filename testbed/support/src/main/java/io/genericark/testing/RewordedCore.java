@@ -61,7 +61,7 @@ public final class RewordedCore extends ClassLoader {
             if (file == null) {
                 throw new ClassNotFoundException(name);
             }
-            var bytes = name.equals(CORE + "LegacyTexts") ? file.readAllBytes() : changed(name, file.readAllBytes());
+            var bytes = changed(name, file.readAllBytes());
             return defineClass(name, bytes, 0, bytes.length);
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);

@@ -2,7 +2,6 @@ package io.genericark.core.node.lease;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.node.Lease;
 import io.genericark.core.node.NodeView;
@@ -147,7 +146,7 @@ public record StoreStatus(Message line, int votes, Optional<Diagnostic> problem)
                 .map(away -> Diagnostic.warning(
                         Message.of(MessageId.STORE_AND_PEER_NEEDED, view.self()),
                         Message.of("{} does not take part", away.id()),
-                        away.presence() == MembershipState.LOST && !away.cause().is(MessageCode.LAST_WILL)
+                        away.presence() == MembershipState.LOST && !away.cause().is(MessageId.LAST_WILL)
                                 ? Message.of("start ark on {}, or repair its network", away.id())
                                 : Message.of("start ark on {}", away.id())));
     }

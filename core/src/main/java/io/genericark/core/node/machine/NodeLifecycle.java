@@ -1,7 +1,6 @@
 package io.genericark.core.node.machine;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCause;
 import io.genericark.core.MessageId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
@@ -62,7 +61,7 @@ final class NodeLifecycle {
     private static void notCurrent(NodeStep step) {
         var node = step.cluster.nodes().get(step.self);
         if (node != null && node.presence() == MembershipState.LEFT) {
-            step.releaseAll(Severity.INFO, Message.of(MessageCause.NODE_LEFT, step.self));
+            step.releaseAll(Severity.INFO, Message.of(MessageId.NODE_LEFT, step.self));
         } else {
             step.releaseAll(Severity.WARNING, "the cluster has declared this incarnation of " + step.self + " lost");
         }

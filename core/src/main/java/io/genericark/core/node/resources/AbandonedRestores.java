@@ -1,5 +1,6 @@
 package io.genericark.core.node.resources;
 
+import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.node.ActionResult;
@@ -54,7 +55,14 @@ final class AbandonedRestores {
         var unchanged = new TreeSet<Tag>(members);
         unchanged.removeIf(member -> !isUnchanged(step.local(member)));
         step.ask(new Command.GiveUp(
-                step.self, step.incarnation, placement.epoch(), tag, Action.RESTORE, gaveWay.reason(), 0, unchanged));
+                step.self,
+                step.incarnation,
+                placement.epoch(),
+                tag,
+                Action.RESTORE,
+                Message.dynamic(gaveWay.reason()),
+                0,
+                unchanged));
     }
 
     private static boolean isBeingRestored(LocalResource local) {

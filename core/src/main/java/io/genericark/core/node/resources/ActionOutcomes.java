@@ -147,7 +147,7 @@ public final class ActionOutcomes {
         }
         return result.outcome() == ActionResult.Outcome.UNSUPPORTED
                         && local.state() instanceof LocalState.In in
-                        && in.warning().code() == null
+                        && in.warning().id() == null
                         && in.drift() == null
                 ? in.warning().text()
                 : "";

@@ -1,7 +1,7 @@
 package io.genericark.core.node.resources;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCause;
+import io.genericark.core.MessageId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.CheckStreak;
@@ -62,7 +62,7 @@ final class RestoredService {
                 && !mayRunWithoutProcesses(step, resource);
         if (!hasEnded && (step.now < restored.untilNanos() || !enough)) {
             var reason = restored.reason().isEmpty()
-                    ? Message.of(MessageCause.START_UNCONFIRMED, Message.unstructured(result.reason()))
+                    ? Message.of(MessageId.START_UNCONFIRMED, Message.unstructured(result.reason()))
                     : restored.note();
             var next = step.now + pauseNanos(checks);
             var last = step.now < restored.untilNanos() ? Math.min(next, restored.untilNanos()) : next;

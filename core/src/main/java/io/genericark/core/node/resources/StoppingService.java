@@ -1,6 +1,7 @@
 package io.genericark.core.node.resources;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.advice.ReleaseAdvice;
@@ -239,7 +240,7 @@ final class StoppingService {
         var why = stop.progress().remove() == Remove.FAILED || stop.progress().remove() == Remove.FAILED_BUT_ENDED
                 ? stop.reason()
                 : unconfirmed(resource, local, stop.progress());
-        step.note(Severity.ERROR, Message.of("{}; removing it by force", Message.unstructured(why)));
+        step.note(Severity.ERROR, Message.of(MessageId.REMOVING_BY_FORCE, Message.unstructured(why)));
         step.emit(new Effect.ForceRemove(resource.tag(), why));
         return local.with(
                 stop.withProgress(stop.progress().with(Release.RUNNING)).withReason(why));
@@ -250,10 +251,11 @@ final class StoppingService {
         step.note(
                 Severity.ERROR,
                 Message.of(
-                        "{}. Next: {}",
-                        Message.unstructured(why),
-                        ReleaseAdvice.blocked(step.cluster.node(step.self), resource.tag())
-                                .text()));
+                                "{}. Next: {}",
+                                Message.unstructured(why),
+                                ReleaseAdvice.blocked(step.cluster.node(step.self), resource.tag())
+                                        .text())
+                        .withNumber(MessageId.RELEASE_BLOCKED.number()));
         var earlier = stop.before() instanceof LocalState.Blocked ? local.attempts() : 0;
         return local.withAttempts(earlier).blocked(step.now + Placement.pauseMillis(earlier) * 1_000_000, why);
     }

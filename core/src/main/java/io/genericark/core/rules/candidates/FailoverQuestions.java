@@ -94,18 +94,11 @@ public final class FailoverQuestions {
                 if (Candidates.best(tx, hierarchy, tx.placement(hierarchy)).isEmpty()) {
                     tx.placement(hierarchy, p -> p.withFailedOn(new TreeMap<>()));
                 }
-                tx.addEvent(Severity.INFO, name, Message.of("failover of {} approved {}", name, why));
+                tx.addEvent(Severity.INFO, name, Message.of(MessageId.FAILOVER_APPROVED, name, why));
             }
             case REJECT -> {
                 tx.policies = tx.policies.rejecting(hierarchy.members());
-                tx.addEvent(
-                        Severity.INFO,
-                        name,
-                        Message.of(
-                                "failover of {} rejected {}. To start it on another node all the same: ark resource start {}",
-                                name,
-                                why,
-                                name));
+                tx.addEvent(Severity.INFO, name, Message.of(MessageId.FAILOVER_REJECTED, name, why, name));
             }
         }
     }

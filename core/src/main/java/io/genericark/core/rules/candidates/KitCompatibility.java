@@ -1,7 +1,7 @@
 package io.genericark.core.rules.candidates;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.KitInService;
@@ -67,7 +67,7 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
         if (node == null || !state.has(Feature.KIT_HOST_READINESS)) {
             return FITS;
         }
-        if (node.problems().stream().anyMatch(problem -> problem.title().is(MessageCode.KIT_HOST_DOWN))) {
+        if (node.problems().stream().anyMatch(problem -> problem.title().is(MessageId.KIT_HOST_DOWN))) {
             return unready(Fit.DOWN, Message.of("its kit-host does not work"), id);
         }
         var reports = state.kits().onNodes();
@@ -106,7 +106,7 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
             return new KitCompatibility(
                     Fit.MISSING,
                     name,
-                    Message.of("its kit {} is missing", name),
+                    Message.of(MessageId.KIT_MISSING, name),
                     push(name, holder(state, name, served)),
                     isScript(state, resource) ? NOTHING : Message.of("ark plugin install FILE, on {}", id),
                     upgrade(state, name));
@@ -121,11 +121,7 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
                 resource.policy().kitMismatch() == KitMismatch.REFUSE ? Fit.REFUSED : Fit.DIFFERS,
                 name,
                 Message.of(
-                        "its kit {} differs ({} there, {} on {})",
-                        name,
-                        there.text(),
-                        served.kit().text(),
-                        served.node()),
+                        MessageId.KIT_DIFFERS, name, there.text(), served.kit().text(), served.node()),
                 push(name, served.node()),
                 isScript(state, resource) ? NOTHING : Message.of("ark plugin upgrade FILE, on {}", id),
                 upgrade(state, name));

@@ -1,6 +1,7 @@
 package io.genericark.core.rules.candidates;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.kit.IncarnationKitReport;
@@ -35,7 +36,7 @@ public final class SystemAffinity {
                 .flatMap(each -> Stream.ofNullable(kits.systemOf(each)))
                 .findFirst()
                 .orElse(system);
-        return home == system ? null : Message.of("its operating system is {}, not {}", system.text(), home.text());
+        return home == system ? null : Message.of(MessageId.SYSTEM_DIFFERS, system.text(), home.text());
     }
 
     /** Whether any node has reported Windows. Without one this rule does nothing, so earlier logs are applied as they always were. */

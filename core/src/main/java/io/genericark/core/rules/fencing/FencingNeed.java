@@ -1,6 +1,6 @@
 package io.genericark.core.rules.fencing;
 
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.candidates.Candidates;
@@ -68,6 +68,6 @@ public enum FencingNeed {
 
     /** Whether the node is lost by its last will, so that its guard has released everything. */
     private static boolean isLostByLastWill(ClusterNode node) {
-        return node.cause().is(MessageCode.LAST_WILL);
+        return node.cause().is(MessageId.LAST_WILL);
     }
 }

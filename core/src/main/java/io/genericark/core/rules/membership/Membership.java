@@ -2,7 +2,6 @@ package io.genericark.core.rules.membership;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
@@ -96,7 +95,7 @@ public final class Membership {
 
     public static void beginLeave(ClusterTransaction tx, Command.BeginLeave leave) {
         var node = Preconditions.currentNode(tx, leave.node(), leave.incarnation());
-        var why = Message.of(MessageCode.NODE_STOPPING, leave.node());
+        var why = Message.of(MessageId.NODE_STOPPING, leave.node());
         tx.node(node.with(MembershipState.LEAVING, why, tx.atMillis));
         tx.addEvent(Severity.INFO, leave.node(), why);
     }
@@ -146,7 +145,7 @@ public final class Membership {
         tx.addEvent(
                 Severity.WARNING,
                 s.target(),
-                Message.of(MessageCode.NODE_SUSPECTED, s.target(), s.author(), tx.timing.promiseNanos() / 1_000_000));
+                Message.of(MessageId.NODE_SUSPECTED, s.target(), s.author(), tx.timing.promiseNanos() / 1_000_000));
     }
 
     public static void clear(ClusterTransaction tx, Command.ClearSuspicion c) {
@@ -185,7 +184,7 @@ public final class Membership {
         }
         tx.released.add(c.node());
         if (node.presence().mayAct()) {
-            lose(tx, node, Message.of(MessageCode.LAST_WILL));
+            lose(tx, node, Message.of(MessageId.LAST_WILL));
         } else {
             tx.info(c.node(), MessageId.GUARD_RELEASED_ALL, c.node());
         }
@@ -313,7 +312,7 @@ public final class Membership {
         tx.forgetStatuses(node.id());
         tx.votersConfirmed.remove(node.id());
         tx.nodes.replaceAll((id, n) -> n.withoutSuspicionsOf(node.id()));
-        tx.addEvent(Severity.ERROR, node.id(), Message.of(MessageCode.NODE_LOST, node.id(), why));
+        tx.addEvent(Severity.ERROR, node.id(), Message.of(MessageId.NODE_LOST, node.id(), why));
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.genericark.core.rules.membership;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
@@ -60,12 +59,12 @@ public final class NodeModes {
             throw RejectedException.because(
                     "{} is drained, so it gives its resources away. Next: ark node resume {}", id, id);
         }
-        var both = Message.of("in maintenance, and stays drained");
+        var both = Message.of(MessageId.MODE_MAINTENANCE_AND_DRAINED);
         if (node.hasMaintenance()) {
             throw RejectedException.stale("{} is {} already", id, Message.of("in maintenance"));
         }
         tx.node(node.with(NodeMode.STANDBY, NodeMode.MAINTENANCE));
-        tx.addEvent(Severity.INFO, id, Message.of(MessageCode.NODE_MODE_CHANGED, id, both));
+        tx.addEvent(Severity.INFO, id, Message.of(MessageId.NODE_MODE_CHANGED, id, both));
         UnprotectedServices.warnAboutQuorum(tx, id);
     }
 
@@ -94,7 +93,7 @@ public final class NodeModes {
     private static void change(ClusterTransaction tx, ClusterNode node, NodeMode next, NodeMode afterStandby) {
         var id = node.id();
         tx.node(node.with(next, afterStandby));
-        tx.addEvent(Severity.INFO, id, Message.of(MessageCode.NODE_MODE_CHANGED, id, words(tx, id, next)));
+        tx.addEvent(Severity.INFO, id, Message.of(MessageId.NODE_MODE_CHANGED, id, words(tx, id, next)));
         if (next == NodeMode.MAINTENANCE) {
             UnprotectedServices.warnAboutQuorum(tx, id);
         }
@@ -109,15 +108,13 @@ public final class NodeModes {
 
     private static Message words(ClusterTransaction tx, NodeId node, NodeMode mode) {
         return switch (mode) {
-            case ONLINE -> Message.of("online");
-            case STANDBY -> Message.of("drained: it hands over its resources and gets no new ones");
+            case ONLINE -> Message.of(MessageId.MODE_ONLINE);
+            case STANDBY -> Message.of(MessageId.MODE_DRAINED);
             case MAINTENANCE ->
                 Message.of(
                         tx.kits.canLeaveRunning(node)
-                                ? "in maintenance: it keeps its resources, and none is checked, recovered or moved. If ark is"
-                                        + " stopped there, they keep running, unprotected until it is started again"
-                                : "in maintenance: it keeps its resources, and none is checked, recovered or moved. If ark is"
-                                        + " stopped there, Windows stops them, too");
+                                ? MessageId.MODE_MAINTENANCE
+                                : MessageId.MODE_MAINTENANCE_ON_WINDOWS);
         };
     }
 

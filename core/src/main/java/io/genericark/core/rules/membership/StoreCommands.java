@@ -1,7 +1,6 @@
 package io.genericark.core.rules.membership;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
@@ -44,7 +43,7 @@ public final class StoreCommands {
         tx.store = new ClusterStore(add.store(), add.timing(), null, 0, chosen == null ? null : chosen.address());
         tx.reconfiguration = tx.reconfiguration.withStore(null);
         VoterChanges.nextVersion(tx);
-        tx.addEvent(Severity.INFO, tx.cluster, Message.of(MessageCode.STORE_ADDED, tx.store.place(), tx.votersVersion));
+        tx.addEvent(Severity.INFO, tx.cluster, Message.of(MessageId.STORE_ADDED, tx.store.place(), tx.votersVersion));
     }
 
     public static void remove(ClusterTransaction tx, Command.RemoveStore remove) {

@@ -1,7 +1,6 @@
 package io.genericark.core.rules.scheduler;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
@@ -191,7 +190,7 @@ public final class Handovers {
                 .flatMap(tag -> state.preflights().of(tag, node.id()).stream())
                 .filter(problem -> problem.severity() == Severity.ERROR);
         var rehearsals = node.problems().stream()
-                .filter(problem -> problem.title().is(MessageCode.REHEARSAL_WORSE))
+                .filter(problem -> problem.title().is(MessageId.REHEARSAL_WORSE))
                 .filter(problem -> hierarchy.members().stream()
                         .anyMatch(tag -> Message.literal(tag.value())
                                 .equals(problem.title().values().getFirst())));

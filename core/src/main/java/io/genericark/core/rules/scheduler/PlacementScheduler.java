@@ -1,8 +1,6 @@
 package io.genericark.core.rules.scheduler;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCause;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
@@ -127,10 +125,10 @@ public final class PlacementScheduler {
             return Message.of("{} is gone", owner);
         }
         if (node.incarnation() != incarnation) {
-            return Message.of(MessageCause.OWNER_RESTARTED, owner);
+            return Message.of(MessageId.OWNER_RESTARTED, owner);
         }
         return node.presence() == MembershipState.LOST
-                ? Message.of(MessageCause.OWNER_LOST, owner)
+                ? Message.of(MessageId.NODE_IS_LOST, owner)
                 : Message.of("{} is left", owner);
     }
 
@@ -297,7 +295,7 @@ public final class PlacementScheduler {
     }
 
     private static void stopWith(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
-        var why = Message.of(MessageCode.NODE_STOPPING, owner);
+        var why = Message.of(MessageId.NODE_STOPPING, owner);
         if (Maintenance.includes(tx, hierarchy, owner)) {
             release(tx, hierarchy, owner, Maintenance.waiting(why, hierarchy, owner));
         } else {

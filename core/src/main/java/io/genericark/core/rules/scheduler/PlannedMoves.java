@@ -1,7 +1,6 @@
 package io.genericark.core.rules.scheduler;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
@@ -68,7 +67,7 @@ public final class PlannedMoves {
                 && hierarchy.members().stream()
                         .noneMatch(tag -> state.statusOf(tag, owner)
                                 .remark()
-                                .is(MessageCode.SERVICE_SILENT, MessageCode.SILENT_SERVICE_STAYS));
+                                .is(MessageId.SERVICE_SILENT, MessageId.SILENT_SERVICE_STAYS));
     }
 
     /** Whether a move now would go without the first step. One that can wait, waits. */

@@ -1,7 +1,6 @@
 package io.genericark.core.rules.services;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
@@ -139,9 +138,12 @@ public final class OwnerCommands {
         if (Maintenance.holdsMoves(tx) && Maintenance.includes(tx, hierarchy, c.node())) {
             throw RejectedException.stale("it is in maintenance");
         }
-        var why = Message.of(
-                MessageCode.GIVEN_UP, c.action().word(), c.tag(), c.node(), Message.unstructured(c.reason()));
-        tx.status(c.tag(), c.node(), ResourceState.OSF, c.reason());
+        var reason = tx.has(Feature.MESSAGE_IDS)
+                ? c.reason()
+                : Message.unstructured(c.reason().text());
+        var why = Message.of(MessageId.GIVEN_UP, c.action().word(), c.tag(), c.node(), reason);
+        tx.status(
+                c.tag(), c.node(), ResourceState.OSF, tx.has(Feature.MESSAGE_CODES) ? reason : c.reason(), tx.atMillis);
         tx.placement(hierarchy, p -> p.failedOn(c.node(), why).releasing(null, why, tx.atMillis));
         var unchanged = c.unchanged();
         tx.placement(
@@ -155,8 +157,7 @@ public final class OwnerCommands {
 
     /** True when a node has given a hierarchy up because of a quickCheck, by its entry in {@code Placement.failedOn}. */
     public static boolean isFailedCheck(Message why) {
-        return why.is(MessageCode.GIVEN_UP)
-                && why.values().getFirst().equals(Message.dynamic(Action.QUICK_CHECK.word()));
+        return why.is(MessageId.GIVEN_UP) && why.values().getFirst().equals(Message.dynamic(Action.QUICK_CHECK.word()));
     }
 
     public static void released(ClusterTransaction tx, Command.Released c) {

@@ -1,7 +1,6 @@
 package io.genericark.core.rules.services;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
@@ -88,7 +87,7 @@ public final class UnprotectedServices {
                 throw RejectedException.because("{} is still being removed on {}", hierarchy.name(), c.node());
             }
         }
-        var why = Message.of(MessageCode.NODE_STOPPING_UNPROTECTED, c.node());
+        var why = Message.of(MessageId.NODE_STOPPING_UNPROTECTED, c.node());
         tx.node(node.with(MembershipState.LEAVING, why, tx.atMillis));
         tx.addEvent(Severity.INFO, c.node(), why);
         for (var hierarchy : owned) {

@@ -1,5 +1,6 @@
 package io.genericark.authoring.conformance;
 
+import io.genericark.guard.Answer;
 import io.genericark.guard.GuardListener;
 import io.genericark.guard.ReleaseOutcome;
 import io.genericark.guard.ReleaseReport;
@@ -59,7 +60,7 @@ record GuardAnswer(CompletableFuture<ReleaseReport> report) implements GuardList
     public void onLate(long millis) {}
 
     @Override
-    public void onNotice(String what, String why, String next) {}
+    public void onNotice(Answer.Notice notice) {}
 
     @Override
     public void onStillHeld(String what) {}

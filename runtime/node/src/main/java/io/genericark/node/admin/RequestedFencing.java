@@ -4,7 +4,7 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Failure;
 import io.genericark.admin.NodeReport;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Timing;
 import io.genericark.core.node.FencingOrder;
@@ -71,7 +71,7 @@ record RequestedFencing(NodeId self, FencingAttempts.Host host, Supplier<NodeRep
         } catch (InterruptedException e) {
             host.cancel(number);
             Thread.currentThread().interrupt();
-            return uncertain(node, Message.of(MessageCode.NODE_STOPPING, self));
+            return uncertain(node, Message.of(MessageId.NODE_STOPPING, self));
         }
     }
 

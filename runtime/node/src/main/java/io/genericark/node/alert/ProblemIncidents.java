@@ -4,7 +4,6 @@ import io.genericark.alert.Alert;
 import io.genericark.alert.AlertKind;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
@@ -126,7 +125,7 @@ final class ProblemIncidents {
         var kinds = kinds(problem);
         var unreached = problem.what()
                 .parts()
-                .filter(part -> part.is(MessageCode.DESTINATION_UNREACHED))
+                .filter(part -> part.is(MessageId.DESTINATION_UNREACHED))
                 .map(part -> part.values().getFirst().text())
                 .toList();
         return Notice.single(

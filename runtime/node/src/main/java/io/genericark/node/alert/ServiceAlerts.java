@@ -5,7 +5,6 @@ import io.genericark.alert.AlertKind;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.Severity;
 import io.genericark.core.drill.Drills;
@@ -171,7 +170,7 @@ final class ServiceAlerts {
     private static Message cause(Operation operation, ClusterState state) {
         var first = firstFailure(operation, state);
         return attributed(
-                first.is(MessageCode.NODE_LOST)
+                first.is(MessageId.NODE_LOST)
                         ? Message.of(MessageId.NODE_IS_LOST, first.values().getFirst())
                         : first,
                 operation);

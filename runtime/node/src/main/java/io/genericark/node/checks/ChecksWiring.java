@@ -58,7 +58,11 @@ public record ChecksWiring(ReadinessScheduler readiness, ResourceProbes probes) 
                 node.clocks()::bootNanos,
                 () -> clock.instant().atZone(ZoneId.systemDefault()));
         var readiness = new ReadinessScheduler(
-                new ReadinessChecks(self, port, tryStore), schedule, file.read(), file::write, thread);
+                new ReadinessChecks(self, port, tryStore),
+                schedule,
+                file.read(),
+                log -> file.write(log, node.state().formatLevel()),
+                thread);
 
         monitorStandbys(node, port, readiness::preflightSoon);
 

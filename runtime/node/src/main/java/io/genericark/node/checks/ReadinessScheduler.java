@@ -4,7 +4,6 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Examination;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -385,7 +384,7 @@ public final class ReadinessScheduler {
                 .flatMap(result -> result.worse().stream()
                         .filter(problem -> reported(result.tag()).stream().noneMatch(problem::isAbout))
                         .map(problem -> Diagnostic.warning(
-                                Message.of(MessageCode.REHEARSAL_WORSE, result.tag(), Message.dynamic(problem.what())),
+                                Message.of(MessageId.REHEARSAL_WORSE, result.tag(), Message.dynamic(problem.what())),
                                 problem.reason(),
                                 advice(result.tag(), problem))))
                 .toList();

@@ -2,6 +2,8 @@ package io.genericark.node.execution;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
+import io.genericark.guard.Answer;
 import io.genericark.node.common.Ports;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -36,6 +38,21 @@ final class GuardNotices {
 
     GuardNotices(Ports.Clocks clocks) {
         this.clocks = clocks;
+    }
+
+    static Diagnostic problem(Answer.Notice notice) {
+        var id = switch (notice.kind()) {
+            case RELEASE_LATE -> MessageId.RELEASE_LATE;
+            case END_OF_PROCESSES_LATE -> MessageId.END_OF_PROCESSES_LATE;
+            case EARLIER_GUARD_RUNS -> MessageId.EARLIER_GUARD_RUNS;
+            case STEPS_NOT_KEPT -> MessageId.STEPS_NOT_KEPT;
+            case STEPS_REWRITTEN -> MessageId.STEPS_REWRITTEN;
+            case WATCHDOG_UNUSABLE -> MessageId.WATCHDOG_UNUSABLE;
+        };
+        return Diagnostic.error(
+                Message.of(id, notice.values().toArray()),
+                Message.unstructured(notice.why()),
+                Message.unstructured(notice.next()));
     }
 
     synchronized void add(Diagnostic notice) {

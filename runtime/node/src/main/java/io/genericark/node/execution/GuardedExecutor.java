@@ -2,13 +2,13 @@ package io.genericark.node.execution;
 
 import io.genericark.admin.NodeReport;
 import io.genericark.core.Diagnostic;
-import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.FencingOrder;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.guard.Answer;
 import io.genericark.guard.Guard;
 import io.genericark.guard.GuardListener;
 import io.genericark.guard.GuardSettings;
@@ -545,10 +545,10 @@ final class GuardedExecutor implements NodeExecutor {
         }
 
         @Override
-        public void onNotice(String what, String why, String next) {
-            var notice = Diagnostic.unstructured(Severity.ERROR, what, why, next);
-            LOG.error("{}", MessageCatalogue.numbered(notice.message()));
-            notices.accept(notice);
+        public void onNotice(Answer.Notice notice) {
+            var problem = GuardNotices.problem(notice);
+            LOG.error("{}", MessageCatalogue.numbered(problem.message()));
+            notices.accept(problem);
         }
 
         @Override

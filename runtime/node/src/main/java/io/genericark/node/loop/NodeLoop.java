@@ -1,6 +1,7 @@
 package io.genericark.node.loop;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.Severity;
 import io.genericark.core.node.Backlog;
 import io.genericark.core.node.Effect;
@@ -151,10 +152,7 @@ public final class NodeLoop {
     private void clockJumped(long millis) {
         advance(new NodeEvent.ClockJumped(millis * NANOS_PER_MILLI));
         if (millis > jumpMillis) {
-            host.note(
-                    Severity.WARNING,
-                    Message.of(
-                            "the wall clock jumped forward by {} ms: it was set, or the machine was paused", millis));
+            host.note(Severity.WARNING, Message.of(MessageId.CLOCK_JUMPED, millis));
         }
     }
 

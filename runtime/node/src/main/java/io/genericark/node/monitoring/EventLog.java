@@ -74,7 +74,6 @@ public final class EventLog {
                 Thread.ofPlatform().name("events").daemon().factory(),
                 new ThreadPoolExecutor.DiscardPolicy());
         node.open(disk::shutdown);
-        MessageCatalogue.loadNumbers(); // now, and not during the first failover
         var events = LoggerFactory.getLogger(LogLine.EVENT);
         var log = new EventLog(
                 node.directory().path().resolve("logged-events"),

@@ -8,7 +8,7 @@ import io.genericark.codec.FormatLevels;
 import io.genericark.config.ArkConfig;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
@@ -190,7 +190,7 @@ class HealthMonitorTest implements StrictCheckPort {
                 B,
                 1,
                 List.of(Diagnostic.warning(
-                        Message.of(MessageCode.REHEARSAL_WORSE, WEB, "no route"), Message.EMPTY, Message.EMPTY))));
+                        Message.of(MessageId.REHEARSAL_WORSE, WEB, "no route"), Message.EMPTY, Message.EMPTY))));
         checks.put("raid", () -> NodeCheck.Verdict.sick("degraded"));
 
         assertThat(after(Duration.ofSeconds(10))).isEqualTo(Grade.SICK);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -41,9 +41,9 @@ class UnknownChecksTest {
 
     @Test
     void checksThatStayUnknownAreAnErrorUntilOneIsConclusive() {
-        report(ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "request 1"));
+        report(ResourceState.ISU, Message.of(MessageId.CHECK_INCONCLUSIVE, "request 1"));
         assertThat(after(Duration.ZERO)).isEmpty();
-        report(ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "request 2"));
+        report(ResourceState.ISU, Message.of(MessageId.CHECK_INCONCLUSIVE, "request 2"));
         assertThat(after(UnknownChecks.TOO_LONG.minusSeconds(1))).isEmpty();
 
         assertThat(after(Duration.ofSeconds(1))).singleElement().satisfies(problem -> {
@@ -61,10 +61,10 @@ class UnknownChecksTest {
 
     @Test
     void aHealthyCheckInBetweenStartsTheTimeAgainEvenIfItWasNotSeen() {
-        report(ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled"));
+        report(ResourceState.ISU, Message.of(MessageId.CHECK_INCONCLUSIVE, "throttled"));
         assertThat(after(Duration.ZERO)).isEmpty();
         report(ResourceState.ISP, Message.of(""));
-        report(ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled"));
+        report(ResourceState.ISU, Message.of(MessageId.CHECK_INCONCLUSIVE, "throttled"));
 
         assertThat(after(UnknownChecks.TOO_LONG)).isEmpty();
     }

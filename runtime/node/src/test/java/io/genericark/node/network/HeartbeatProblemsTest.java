@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
@@ -81,7 +82,7 @@ class HeartbeatProblemsTest {
         assertThat(problems.find(view, List.of(), now))
                 .containsExactly(
                         Diagnostic.error(
-                                Message.of("no answer to heartbeats"),
+                                Message.of(MessageId.HEARTBEATS_UNANSWERED),
                                 Message.of("it cannot join the cluster, because it gets no answer from node-b node-c"),
                                 Message.of(
                                         "open 7401/udp between all nodes in both directions, and use the same cluster key on all")));

@@ -52,7 +52,7 @@ public record TypedNames(ClusterState state, List<Tag> tags) {
                 .filter(root -> text.id() != MessageId.SERVICE_IN_SERVICE || isWanted(root))
                 .findFirst()
                 .ifPresent(root -> values.set(0, Message.literal(root.value())));
-        return new Message(text.template(), values, text.code());
+        return text.withValues(values);
     }
 
     private boolean isWanted(Tag tag) {

@@ -6,6 +6,7 @@ import io.genericark.authoring.lint.LintFinding;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.Severity;
 import io.genericark.shell.view.ProblemRow;
 import java.io.IOException;
@@ -58,7 +59,7 @@ class JsonTest {
 
     @Test
     void aMessageIsItsText() {
-        var joined = new ClusterEvent(1, 2, Severity.INFO, "a", Message.of("{} joined", "a"), "");
+        var joined = new ClusterEvent(1, 2, Severity.INFO, "a", Message.of(MessageId.NODE_JOINED, "a"), "");
         assertThat(Json.document("f", joined)).contains("\"text\":\"a joined\"", "\"number\":\"ARK1101\"");
     }
 }

@@ -2,7 +2,7 @@ package io.genericark.shell.ui;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
+import io.genericark.core.MessageId;
 import io.genericark.core.history.Operation;
 import io.genericark.shell.view.OperationRow;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ record Timeline(OperationRow operation, long totalMillis, List<Bar> bars) {
     /** The bar before a suspicion that is an operation's first step, because clients have waited since the first missed heartbeat. */
     private static Optional<Bar> silence(ClusterEvent first) {
 
-        return first.message().is(MessageCode.NODE_SUSPECTED)
+        return first.message().is(MessageId.NODE_SUSPECTED)
                 ? Optional.of(new Bar(
                         Message.of("{} misses its heartbeats", first.subject()),
                         0,
