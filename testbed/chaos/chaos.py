@@ -3,7 +3,7 @@
 Three services write to a common journal every 20 ms, while an operator creates resources. Most faults hit an owner or the
 consensus leader, and last 0.3 to 15 s. More than half of them overlap with one on another machine. A power loss drops
 unflushed writes, clocks step by up to a day, and the network has up to 3 s of delay and 30 percent loss.
-A run with --earlier omits the faults that 0.2.0 does not survive.
+A run with --earlier omits the faults that are marked with_earlier=False.
 
 A run fails if:
 - a former owner writes after its successor. A resumed machine may do so for one heartbeat plus its release time (writes_after_pause)

@@ -54,9 +54,7 @@ def commit_of(checkout: Path) -> str:
     if not (checkout / "ark").is_file():
         sys.exit(f"{checkout} is not a checkout of this project: it has no program 'ark'. Next: name the top directory of a clone")
     subprocess.run([checkout / "ark", "version"], stdout=subprocess.DEVNULL, check=True)
-    launcher = (checkout / "ark", checkout / "testbed/checkout.sh")
-    if any("__train" in file.read_text() for file in launcher if file.exists()):  # 0.3.0 does that with its build
-        subprocess.run([checkout / "ark", "__train"], check=True)
+    subprocess.run([checkout / "ark", "__train"], check=True)
     return run("git", "-C", checkout, "describe", "--always", "--dirty", "--abbrev=8").strip()
 
 

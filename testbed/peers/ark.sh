@@ -24,10 +24,10 @@ create_cluster() {
   ark_on 1 resource start echo
 }
 
-# is_ready N: whether machine N sees all nodes online, and the store. Release 0.2.0 says "rests" for "idle".
+# is_ready N: whether machine N sees all nodes online, and the store.
 is_ready() {
   [ "$(ark_on "$1" node list -o json 2>/dev/null | grep -o '"state": *"online"' | wc -l)" = "$NODES" ] || return 1
-  [ "$NODES" != 2 ] || [ "$(ark_on "$1" status | grep -Ec '^store .*: (idle|rests|answers slowly)')" = 1 ]
+  [ "$NODES" != 2 ] || [ "$(ark_on "$1" status | grep -Ec '^store .*: (idle|answers slowly)')" = 1 ]
 }
 
 # move FROM TO

@@ -38,7 +38,7 @@ class DrillCommandTest extends WithWebService {
     private void carryOut(long outageMillis) {
         while (cluster.state().drills().running() != null) {
             var since = run().since();
-            cluster.state().nodes().keySet().forEach(n -> cluster.submit(new Command.DrillReady(n, 1, since, "0.3.0")));
+            cluster.state().nodes().keySet().forEach(n -> cluster.submit(new Command.DrillReady(n, 1, since, "0.7.0")));
             cluster.work();
             cluster.submit(new Command.DrillMeasured(since, outageMillis, confidence));
         }
@@ -70,7 +70,7 @@ class DrillCommandTest extends WithWebService {
         cluster.submit(new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>()));
         ark("drill run web --yes --no-wait");
         var since = run().since();
-        cluster.state().nodes().keySet().forEach(n -> cluster.submit(new Command.DrillReady(n, 1, since, "0.4.0")));
+        cluster.state().nodes().keySet().forEach(n -> cluster.submit(new Command.DrillReady(n, 1, since, "0.8.0")));
         cluster.work();
         cluster.submit(new Command.DrillStuck(since, DrillRun.Stage.RECOVERING, Message.of("no answer")));
         assertThat(owner()).isEqualTo("node-b");
@@ -139,7 +139,7 @@ class DrillCommandTest extends WithWebService {
         carryOut(1_230);
 
         assertThat(ark("drill report").out())
-                .contains("of web has passed", "Requested by test", "1.23s", "0.3.0", "on node-c: <b>curl</b> {}")
+                .contains("of web has passed", "Requested by test", "1.23s", "0.7.0", "on node-c: <b>curl</b> {}")
                 .doesNotContain("\u001b");
         assertThat(ark("drill report --html").out()).contains("&lt;b&gt;curl").doesNotContain("<b>");
         assertThat(Ran.inJapanese(socket(), "drill", "report").out()).contains("合格しました", "停止時間");

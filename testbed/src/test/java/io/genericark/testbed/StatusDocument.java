@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What {@code ark status -o json} has printed. Reads only fields that every release since 0.4.0 has. */
+/** What {@code ark status -o json} has printed. Reads only fields that the last release has, too. */
 record StatusDocument(JsonNode json) {
 
     /** Names every service while a node is away, whatever its kit does. */

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 /** The version of this runtime. */
 public final class Version {
     /**
-     * The version number and the build ID, such as {@code 0.3.0+1a2b3c4}. Only the jars of a distribution have an ID, which
+     * The version number and the build ID, such as {@code 0.7.0+1a2b3c4}. Only the jars of a distribution have an ID, which
      * {@code dist/build-id} writes next to them. Classes outside of a jar are {@code development}.
      */
     public static final String TEXT = read();

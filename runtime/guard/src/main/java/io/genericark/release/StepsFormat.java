@@ -32,13 +32,16 @@ final class StepsFormat {
     }
 
     /**
-     * Parses release steps, also as the bare list of commands that 0.1.0 wrote.
+     * Parses release steps.
      *
      * @throws IllegalArgumentException when the content is damaged
      */
     static ReleaseSteps read(byte[] content) {
         try (var in = JSON.createParser(ObjectReadContext.empty(), content)) {
-            var steps = in.nextToken() == JsonToken.START_OBJECT ? steps(in) : new ReleaseSteps(commands(in), 0);
+            if (in.nextToken() != JsonToken.START_OBJECT) {
+                throw new IllegalArgumentException("they are no JSON object");
+            }
+            var steps = steps(in);
             if (in.nextToken() != null) {
                 throw new IllegalArgumentException("other text follows them");
             }

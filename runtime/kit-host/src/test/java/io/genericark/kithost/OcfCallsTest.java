@@ -157,7 +157,6 @@ class OcfCallsTest {
         assertThat(calls("told").subList(5, 7)).containsExactly("monitor 70000", "stop 80000");
     }
 
-    /** Definitions of 0.4.0 have such policies. */
     @Test
     void aRestoreTimeoutForTheStartAloneShortensNoCall() throws IOException {
         var policy = new ActionTimeouts(seconds(60), seconds(80), seconds(70), seconds(140));

@@ -78,7 +78,7 @@ public enum Python {
     }
 
     /**
-     * Whether a kit has the declaration only in a docstring or a message. Kits for version 0.4.0 and earlier may rely on that, and the
+     * Whether a kit has the declaration only in a docstring or a message. Its author may have meant it, and the
      * system's interpreter can run whatever the sandbox can. So it counts, provided that there is such an interpreter.
      */
     public static boolean isSystemOnlyMentionedIn(String text) {

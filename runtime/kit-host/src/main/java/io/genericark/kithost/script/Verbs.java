@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  *
  * @param words those that it gets
  * @param isCheckKnown whether it is known to have a check of its own
- * @param isExitCode3Ambiguous whether its check is a function that it calls by its argument, and the code has exit code 3. Version 0.4.0
- *     read that as "cannot tell", and 0.5.0 as "stopped"
+ * @param isExitCode3Ambiguous whether its check is a function that it calls by its argument, and the code has exit code 3. That may
+ *     mean "cannot tell" or "stopped"
  * @param areUnknown whether it is a script that reads no argument, or names no verb. It may pass them on
  * @param guess empty if nothing was guessed
  */

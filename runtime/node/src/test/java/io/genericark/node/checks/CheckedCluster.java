@@ -63,7 +63,7 @@ final class CheckedCluster {
     /** The limit of the time to commit a proposal, and of the time until a node sees an entry. */
     long logDelayMillis = 1_000;
 
-    /** Whether nodes check before they confirm a move. False for nodes as in 0.4.0, which confirm every move at once. */
+    /** Whether nodes check before they confirm a move. If not, they confirm every move at once. */
     boolean isGated = true;
 
     private final PriorityQueue<Task> agenda =

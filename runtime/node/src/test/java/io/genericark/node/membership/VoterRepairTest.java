@@ -29,9 +29,7 @@ class VoterRepairTest {
         var outcome = Codec.decodeOutcome(
                 log.apply(2, Codec.encode(new Submission(VoterRepair.EMPTY_BATCH, "node-a", 1), before.formatLevel())));
 
-        assertThat(FormatLevels.of(VoterRepair.EMPTY_BATCH))
-                .as("a cluster of 0.2.0 reads it")
-                .isEqualTo(5);
+        assertThat(FormatLevels.of(VoterRepair.EMPTY_BATCH)).isEqualTo(5);
         assertThat(outcome).isInstanceOf(SubmitResult.Refused.class);
         assertThat(log.state().index()).isEqualTo(2);
         assertThat(log.state())

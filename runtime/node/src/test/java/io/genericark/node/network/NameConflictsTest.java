@@ -19,7 +19,7 @@ class NameConflictsTest {
     private static final InetSocketAddress ELSEWHERE =
             HostPort.parse("10.0.0.9:7401").numeric();
     private static final Build DOES_NOT_HEAR = new Build(1, "");
-    private static final Build HEARS = new Build(1, "0.2.0");
+    private static final Build HEARS = new Build(1, "0.7.0");
     private static final Hello ORIGINAL = hello(1, Standing.WITH_LEADER, HEARS);
     private static final Hello EMPTY = hello(2, Standing.EMPTY, DOES_NOT_HEAR);
 
