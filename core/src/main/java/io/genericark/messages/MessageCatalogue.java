@@ -45,11 +45,11 @@ public final class MessageCatalogue {
             new Cause("ARK2317", MessageId.RESTART_OPERATION, MessageId.TARGET_MISSED));
 
     private record Cause(String number, MessageId message, MessageId cause) {
-        /** The cause takes the last place if that ends the sentence, and follows the sentence otherwise. */
+        /** Some messages have a place for their cause. It follows the others. */
         Message wording() {
             var sentence = withPlaces(message, 1);
             var values = new ArrayList<>(sentence.values());
-            if (message == MessageId.NODE_MODE_CHANGED || message.template().endsWith(": {}")) {
+            if (sentence.is(MessageId.NODE_MODE_CHANGED, MessageId.RELEASING_ALL, MessageId.SERVICE_MOVED)) {
                 values.set(values.size() - 1, withPlaces(cause, values.size()));
                 return sentence.withValues(values);
             }

@@ -14,7 +14,6 @@ import io.genericark.core.state.NodeRole;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.messages.Language;
-import io.genericark.messages.MessageCatalogue;
 import io.genericark.messages.MessageParser;
 import io.genericark.shell.command.syntax.PolicyTable;
 import io.genericark.shell.definition.Change;
@@ -96,11 +95,10 @@ class MessageCatalogueTest {
                 .distinct()
                 .flatMap(text -> templates(parser.parseOwn(text)))
                 .forEach(used::add);
-        MessageCatalogue.get()
-                .entries()
-                .forEach(entry -> entry.wordings().stream()
-                        .flatMap(wording -> wording.forms().stream())
-                        .forEach(form -> used.add(form.template())));
+        // Sentences that are put together from parts, such as "failover of {} to {}", are translated as a whole.
+        Files.readAllLines(ROOT.resolve("core/src/main/resources/io/genericark/codec/earlier-words.txt")).stream()
+                .filter(line -> line.startsWith("ARK"))
+                .forEach(line -> used.add(line.split(" ", 2)[1]));
         Stream.<Enum<?>[]>of(
                         Change.Kind.values(),
                         NodeRole.values(),

@@ -191,7 +191,7 @@ class ArchitectureTest {
                 "store.directory | core store | it keeps bytes in files, whatever they mean",
                 "history   | core codec durable process | it keeps what the core has derived",
                 "timing    | core durable   | it measures and advises, and changes nothing",
-                "codec     | core           | it writes the core's values and nothing else",
+                "codec     | core messages  | it writes the core's values, and gives earlier messages their numbers",
                 "messages  | core           | it numbers and translates texts, whoever shows them",
                 "guard     | process release | it must hold when all else is broken: it knows processes and deadlines",
                 "kitclient | process release durable http text | it talks to a kit-host, and runs no kit itself",
