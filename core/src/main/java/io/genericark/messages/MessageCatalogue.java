@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The numbers of events, problems and alerts, with cause and action. Read from {@code catalogue.txt} on first use. Thread-safe. */
@@ -53,6 +52,7 @@ public final class MessageCatalogue {
                 values.set(values.size() - 1, withPlaces(cause, values.size()));
                 return sentence.withValues(values);
             }
+            values.removeIf(Message::isEmpty);
             return Message.of("{}: {}", sentence, withPlaces(cause, values.size() + 1));
         }
     }
@@ -148,12 +148,16 @@ public final class MessageCatalogue {
         return Stream.of(": ", ", ", ". ").anyMatch(mark -> longer.startsWith(shorter + mark));
     }
 
+    /** A place that no space precedes is an optional ending, as in {@code failover of {}{}}, and stays empty. */
     private static Message withPlaces(MessageId id, int first) {
-        return Message.of(
-                id,
-                IntStream.range(0, Message.places(id.template()))
-                        .mapToObj(place -> "%" + (first + place))
-                        .toArray());
+        var texts = id.template().split("\{}", -1);
+        var values = new ArrayList<String>();
+        var next = first;
+        for (var place = 0; place < texts.length - 1; place++) {
+            var isOptional = place > 0 && !texts[place].endsWith(" ") && !texts[place].endsWith("(");
+            values.add(isOptional ? "" : "%" + next++);
+        }
+        return Message.of(id, values.toArray());
     }
 
     /** The text as a line of a log: behind its number, if it has one. */

@@ -127,6 +127,7 @@ class MessageNumbersTest {
     @CsvSource({
         "1105, ENGLISH, %1 is lost",
         "1105, JAPANESE, %1 を喪失しました",
+        "2204, ENGLISH, failover of %1",
         "1110, ENGLISH, %1 is now online",
         "2220, ENGLISH, '%1 moves to %2, epoch %3: %4 is lost'"
     })
