@@ -150,7 +150,7 @@ public final class MessageCatalogue {
 
     /** A place that no space precedes is an optional ending, as in {@code failover of {}{}}, and stays empty. */
     private static Message withPlaces(MessageId id, int first) {
-        var texts = id.template().split("\{}", -1);
+        var texts = id.template().split("\\{}", -1);
         var values = new ArrayList<String>();
         var next = first;
         for (var place = 0; place < texts.length - 1; place++) {

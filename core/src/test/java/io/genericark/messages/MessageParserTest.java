@@ -38,7 +38,8 @@ class MessageParserTest {
                 "exit 5: named is not installed; see {} and $1"
             })
     void theWordsOfAKitStayAsTheyAre(String words) {
-        assertThat(Language.JAPANESE.text("resource web has failed on a: " + words)).isEqualTo("リソース web は a で障害が発生しました: " + words);
+        assertThat(Language.JAPANESE.text("resource web has failed on a: " + words))
+                .isEqualTo("リソース web は a で障害が発生しました: " + words);
     }
 
     @ParameterizedTest

@@ -216,7 +216,7 @@ enum Scene {
                         1,
                         served.state().placementOf(MAIL).epoch(),
                         MAIL,
-                        "remove of mail failed: disk is full, and there was nothing to kill"));
+                        "remove of mail failed: disk is full"));
     }
 
     /** The disk may take a minute to unmount on the node that was lost. */

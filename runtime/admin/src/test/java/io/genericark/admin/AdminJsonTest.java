@@ -12,11 +12,12 @@ class AdminJsonTest {
             new AdminReply.Failed(AdminReply.Failure.NOT_FOUND, Message.of("there is no node {}", "x"));
 
     @Test
-    void untilTheUpgradeIsFinishedARefusalIsTheTextThatOlderVersionsRead() {
-        var line = AdminJson.line(REFUSAL, 7);
+    void untilTheUpgradeIsFinishedARefusalHasNoId() {
+        var line = AdminJson.line(REFUSAL, 10);
 
         assertThat(line).isEqualTo("""
-                {"failure":"NOT_FOUND","text":"there is no node x","format":"ark.admin/1","is":"failed"}""");
+                {"failure":"NOT_FOUND","text":{"template":"there is no node {}","values":["x"]},\
+                "format":"ark.admin/1","is":"failed"}""");
         assertThat(((AdminReply.Failed) AdminJson.reply(line)).text()).isEqualTo(REFUSAL.text());
     }
 
@@ -34,7 +35,8 @@ class AdminJsonTest {
     }
 
     @Test
-    void afterTheUpgradeARefusalKeepsItsTemplate() {
-        assertThat(AdminJson.reply(AdminJson.line(REFUSAL, 8))).isEqualTo(REFUSAL);
+    void afterTheUpgradeARefusalHasAnId() {
+        assertThat(AdminJson.line(REFUSAL, 11)).contains("\"text\":{\"id\":");
+        assertThat(AdminJson.reply(AdminJson.line(REFUSAL, 11))).isEqualTo(REFUSAL);
     }
 }
