@@ -332,6 +332,7 @@ public enum MessageId {
     NO_CONTROL_GROUPS(3116, "the guard cannot stop a service that clears its environment or changes its user"),
     RUNS_ON_FORMER_OWNER(3119, "{} may still run on its former owner {}"),
 
+    PASSES_ON_FORMER_OWNER(3124, "the check of {} passes on its former owner {}"),
     TYPE_UNDECLARED(3121, "the kit of {} does not declare its type"),
     STOP_OUTLASTS_RELEASE(3130, "an ordinary stop of {} has taken longer than its forced stop may"),
 

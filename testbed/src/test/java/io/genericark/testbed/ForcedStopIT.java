@@ -32,7 +32,7 @@ class ForcedStopIT {
         var it = directory.resolve(name + ".$ARK_NODE");
         var scripts = Map.of(
                 "restore", "ls " + units + "* >>" + directory.resolve("twice") + "; touch " + it + "; " + afterRestore,
-                "quickCheck", "test -e " + it,
+                "quickCheck", "test -e " + it + " || { echo >>" + directory.resolve("failed.$ARK_NODE") + "; exit 1; }",
                 "remove", beforeRemove + "rm -f " + it);
         for (var script : scripts.entrySet()) {
             Files.setPosixFilePermissions(
@@ -85,6 +85,9 @@ class ForcedStopIT {
 
             Files.delete(directory.resolve("worker.node-a"));
             cluster.awaitInService(worker, B);
+            var failed = directory.resolve("failed.node-a");
+            var before = Files.size(failed);
+            eventually().until(() -> Files.size(failed) > before); // so the check does not see the new owner
             Files.createFile(directory.resolve("worker.node-a"));
 
             awaitAnswer(cluster.node(B), "status worker", "worker may still run on its former owner node-a");

@@ -1,5 +1,6 @@
 package io.genericark.testbed;
 
+import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.eventually;
@@ -102,6 +103,8 @@ class ReadmeKitIT {
 
             Signals.process(pid(A), Signals.Signal.KILL);
             awaitOnly(B);
+            awaitAnswer(cluster.node(B), "status shop", "the check of shop passes on its former owner node-a");
+            assertThat(ark("status shop")).doesNotContain("ARK3119");
 
             Signals.process(pid(B), Signals.Signal.STOP);
             awaitOnly(A);

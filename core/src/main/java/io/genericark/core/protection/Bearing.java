@@ -372,6 +372,7 @@ enum Bearing {
                     LEFTOVER_BLOCKS_NODE,
                     RELEASE_CONFIRMED,
                     TYPE_UNDECLARED,
+                    PASSES_ON_FORMER_OWNER,
                     FENCING_AFTER_TAKEOVER,
                     FENCING_BEFORE_TAKEOVER,
                     FENCING_OFF,

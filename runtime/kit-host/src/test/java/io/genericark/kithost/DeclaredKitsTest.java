@@ -252,8 +252,11 @@ class DeclaredKitsTest {
     }
 
     @Test
-    void aCrashFailsEvenACheckThatPassesAndARecoverStartsTheDaemonAgain() {
+    void aCrashFailsEvenACheckThatPassesAndTheDaemonIsRestartedOnceTheCheckHasNoticed() throws IOException {
         daemon("./server &", "echo out of memory >&2; touch up; exec sleep 600");
+        files.executable(draft(), "quickCheck", """
+                if [ -e late ] && [ $(wc -l <late) -lt 3 ]; then echo >>late; [ $(wc -l <late) -lt 3 ] || rm up; fi
+                test -e up""");
         succeed(RESTORE);
         crash();
 
@@ -261,11 +264,10 @@ class DeclaredKitsTest {
         assertThat(checked.outcome()).isEqualTo(Outcome.FAILED);
         assertThat(checked.reason()).isEqualTo("no process of it is left; it printed last: out of memory");
 
-        var crashed = HostUnderTest.facts(
-                facts(Optional.of("node-a")).ownership(),
-                FIRST_START.timeouts().orElseThrow(),
-                new CheckFacts(CheckFacts.Policy.AUTO, Observation.Answer.NOT_ASKED, true));
-        assertThat(host.run(kit, RECOVER, kit, "", crashed).outcome()).isEqualTo(Outcome.OK);
+        // the third check after the crash is the first that notices it
+        Files.writeString(file("late"), "");
+        succeed(RECOVER);
+        assertThat(Files.readAllLines(file("late"))).hasSize(3);
         succeed(QUICK_CHECK);
     }
 
@@ -420,9 +422,13 @@ class DeclaredKitsTest {
         assertThat(file("released")).hasContent(kit + " blue");
     }
 
-    @Test
-    void noDaemonIsStartedNextToOneThatWasRestartedByHand() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noDaemonIsStartedNextToOneThatWasRestartedByHand(boolean hasOwnRecover) throws IOException {
         daemon("echo >>starts; ./server &", SERVER);
+        if (hasOwnRecover) {
+            files.executable(draft(), "recover", "./restore");
+        }
         succeed(RESTORE);
         crash(); // its check still passes, as it does for the operator's copy
         assertThat(run(QUICK_CHECK).outcome()).isEqualTo(Outcome.FAILED);

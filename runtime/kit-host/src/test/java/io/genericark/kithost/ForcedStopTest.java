@@ -159,6 +159,14 @@ class ForcedStopTest {
     }
 
     @Test
+    void killedProcessesDoNotExcuseAFailedRemoveWhileTheCheckPasses() throws IOException {
+        shellKit("both", "", "sleep 600 & touch container", "echo no such process >&2; exit 1", "test -e container");
+        start("both", Map.of());
+
+        assertThat(releaseAll(30_000)).singleElement().asString().contains("both", "no such process");
+    }
+
+    @Test
     void aCheckThatHasLostItsAddressDoesNotExcuseAFailedRemove() throws IOException {
         shellKit("container", "", "touch up vip", "test -e vip && rm up", "test -e vip && test -e up");
         start("container", Map.of());

@@ -5,9 +5,9 @@ package io.genericark.kitclient.protocol;
  *
  * @param policy the policy {@code check-after-remove}
  * @param whenStopped what the last owner knew about the check's answer for the stopped resource
- * @param hasCrashed whether the node has seen a main process of the resource exit while it was monitored, and has not started it since
+ * @param ranByProcesses whether the service ran by its processes when it was last in service
  */
-public record CheckFacts(Policy policy, Observation.Answer whenStopped, boolean hasCrashed) {
+public record CheckFacts(Policy policy, Observation.Answer whenStopped, boolean ranByProcesses) {
     public static final CheckFacts NONE = new CheckFacts(Policy.AUTO, Observation.Answer.NOT_ASKED, false);
 
     /** Whether the operator has said that the check confirms a stop. */

@@ -12,10 +12,9 @@ import java.util.function.LongSupplier;
  * One {@link DefaultStep}: calls the kit's remove, and decides whether the service has stopped. The guard has killed its processes before.
  *
  * <pre>
- * remove       the service ran by its processes        any other service
- * succeeds     stopped                                 stopped once the check no longer passes
- * fails        stopped: it has found nothing to stop   stopped if the check answers "stopped"
- * times out    stopped, unless the check passes        the same
+ * remove               the service ran by its processes          any other service
+ * succeeds             stopped                                   stopped once the check no longer passes
+ * fails or times out   stopped once the check no longer passes   stopped if the check answers "stopped"
  * </pre>
  *
  * The check is called only if it confirms stops. Blocks.
@@ -36,23 +35,28 @@ record ForcedRemove(DefaultStep step, Kit kit, LongSupplier millisLeft) {
         while (removed.outcome() == Outcome.NOT_LOADED && millisLeft.getAsLong() > 0) {
             removed = call(KitAction.REMOVE);
         }
-        Optional<String> failure = Optional.of("remove failed: " + removed.reason());
-        if (step.hasProcesses()) {
-            return removed.outcome() == Outcome.TIMED_OUT && passesCheck() ? failure : Optional.empty();
-        } else if (removed.outcome() != Outcome.OK) {
-            return step.isChecked() && isStopped(call(KitAction.QUICK_CHECK)) ? Optional.empty() : failure;
+        if (removed.outcome() == Outcome.OK) {
+            return step.hasProcesses() || !keepsPassing()
+                    ? Optional.empty()
+                    : Optional.of("remove reported success, but quickCheck still finds the service running");
         }
-        while (passesCheck()) {
-            if (millisLeft.getAsLong() <= 10 * PAUSE_MILLIS) {
-                return Optional.of("remove reported success, but quickCheck still finds the service running");
+        boolean hasStopped =
+                step.hasProcesses() ? !keepsPassing() : step.isChecked() && isStopped(call(KitAction.QUICK_CHECK));
+        return hasStopped ? Optional.empty() : Optional.of("remove failed: " + removed.reason());
+    }
+
+    /** Repeats the check, which may notice a stop late. It ends while a check can still answer, because one that is cut short passes no more. */
+    private boolean keepsPassing() throws InterruptedException {
+        while (step.isChecked()) {
+            Finished checked = call(KitAction.QUICK_CHECK);
+            if (!checked.outcome().isInService()) {
+                return false;
+            } else if (millisLeft.getAsLong() <= 10 * PAUSE_MILLIS + 2 * checked.durationMillis()) {
+                return true;
             }
             Thread.sleep(PAUSE_MILLIS);
         }
-        return Optional.empty();
-    }
-
-    private boolean passesCheck() {
-        return step.isChecked() && call(KitAction.QUICK_CHECK).outcome().isInService();
+        return false;
     }
 
     /** A check also fails for a running service, as when the steps of other resources have taken away its address. */

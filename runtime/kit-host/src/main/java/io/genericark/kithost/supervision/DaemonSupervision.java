@@ -61,7 +61,8 @@ final class DaemonSupervision extends DeclaredSupervision {
         boolean isRecover = calls.request().action() == KitAction.RECOVER;
         if (isRecover && declaration.has(KitAction.RECOVER)) {
             resource.output().adopt(resource.processes(), resource.work());
-            return launch(calls, KitAction.RECOVER);
+            Reply free = resource.hasVanished() ? awaitNoOtherCopy(calls) : Reply.OK;
+            return free.isOk() ? launch(calls, KitAction.RECOVER) : free;
         } else if (isRecover && resource.hasDrifted()) {
             return Reply.of(Outcome.UNSUPPORTED, "kit " + calls.request().kit() + " has no recover");
         }
@@ -83,13 +84,13 @@ final class DaemonSupervision extends DeclaredSupervision {
     }
 
     /**
-     * Keeps ark from starting a daemon next to one that was started by hand: before its first start, or after its processes have vanished
-     * while ark was not watching. A check that lags behind a stop gets the time of a stop. No other start asks the check, because one that
-     * trusts a stale file would then keep a service down after a crash or a forced stop.
+     * Keeps ark from starting a daemon next to one that was started by hand: before its first start, or after its processes have vanished.
+     * A check that notices a crash late gets the time of a stop. A new owner does not ask, because its check may still see the last one, as
+     * through a file on a shared disk.
      */
     private Reply awaitNoOtherCopy(KitCalls calls) throws KitException, InterruptedException {
         ActionRequest request = calls.request();
-        boolean hasVanished = resource.hasVanished() && !request.facts().check().hasCrashed();
+        boolean hasVanished = resource.hasVanished();
         if (!(hasVanished || calls.context().ownership().lastOwner().isEmpty())
                 || !request.isObserved()
                 || !declaration.has(KitAction.QUICK_CHECK)

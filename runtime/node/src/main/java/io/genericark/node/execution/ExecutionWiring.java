@@ -1,5 +1,7 @@
 package io.genericark.node.execution;
 
+import io.genericark.node.execution.FormerOwnerChecks.Machines;
+import java.net.InetAddress;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.rules.candidates.KitCompatibility;
@@ -36,10 +38,8 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
         var reporter = new KitReporter(node.events()::post, system(node.settings()));
         var notices = new GuardNotices(node.clocks());
         var executor = node.open(executor(node, reporter, notices, meter));
-        var crashes = new Crashes();
-        executor.kitHosts().onExit(tag -> crashes.exited(node.state(), node.self(), tag));
-        executor.kitHosts().onAnswer(crashes::finished);
-        executor.kitHosts().factsFrom(tag -> KitFacts.of(node.settings(), node.state(), new Tag(tag), crashes::has));
+        
+        executor.kitHosts().factsFrom(tag -> KitFacts.of(node.settings(), node.state(), new Tag(tag)));
         var last = new AtomicReference<>(ClusterState.EMPTY);
         node.replicatedState().onState(state -> follow(node.settings(), executor, last.getAndSet(state), state));
         node.problems().ask(notices::problems);
@@ -48,7 +48,7 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
         node.every(StarvationMonitor.TICK, "starvation", new StarvationMonitor(executor.kitHosts())::tick);
         watchStops(node, executor.kitHosts());
         WarmUp.schedule(node, executor::isGuarded, tag -> {
-            var _ = RequestWarmUp.run(KitFacts.of(node.settings(), node.state(), tag, crashes::has));
+            var _ = RequestWarmUp.run(KitFacts.of(node.settings(), node.state(), tag));
             MarkedProcesses.catchUp();
         });
         return new ExecutionWiring(executor, reporter);
@@ -56,7 +56,7 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
 
     private static void watchStops(NodeContext node, KitHosts kitHosts) {
         var unconfirmed = new UnconfirmedRemoves(kitHosts::probe);
-        var former = new FormerOwnerChecks(kitHosts::probe);
+        var former = new FormerOwnerChecks(kitHosts::probe, machines(node.settings()));
         var slow = new SlowStops();
         kitHosts.onAnswer((order, answer) -> unconfirmed.finished(order, answer, Boottime.nanos()));
         kitHosts.onAnswer((order, answer) -> former.finished(order, answer, Boottime.nanos()));
@@ -64,6 +64,10 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
         node.problems().ask(() -> unconfirmed.problems(node.state(), node.self(), Boottime.nanos()));
         node.problems().ask(() -> former.problems(node.state(), node.self(), Boottime.nanos()));
         node.problems().ask(() -> slow.problems(node.state(), node.self()));
+    }
+
+    private static Machines machines(NodeSettings settings) {
+        return KitFacts.ownAddresses(settings).anyMatch(InetAddress::isLoopbackAddress) ? Machines.ONE : Machines.SEVERAL;
     }
 
     /** The operating system that this node reports. A witness runs no kits, so it reports Linux, which nodes of every version can read. */

@@ -1,5 +1,6 @@
 package io.genericark.node.execution;
 
+import io.genericark.core.resource.Tracking;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Ownership;
 import io.genericark.api.ReplicaWatcher.Replica;
@@ -48,7 +49,7 @@ import java.util.stream.Stream;
 final class KitFacts {
     private KitFacts() {}
 
-    static ClusterFacts of(NodeSettings settings, ClusterState state, Tag tag, Predicate<Tag> hasCrashed) {
+    static ClusterFacts of(NodeSettings settings, ClusterState state, Tag tag) {
         var resource = state.resources().get(tag);
         if (resource == null) {
             return ClusterFacts.NONE;
@@ -65,7 +66,7 @@ final class KitFacts {
                                 resource.policy().checkAfterRemove().name()),
                         Observation.Answer.valueOf(
                                 state.trackingOf(tag).whenStopped().name()),
-                        hasCrashed.test(tag)),
+                        state.trackingOf(tag).processes() == Tracking.Processes.SEEN),
                 lostNodes(settings, state, resource),
                 Optional.of(timeouts(resource.policy())),
                 ended(state, tag, LastOwner.Ending.STOPPED),
@@ -73,7 +74,7 @@ final class KitFacts {
                 patience(settings, state, tag),
                 Patience.isUntouched(state, tag),
                 service(settings.self(), state, resource),
-                ownAddresses(settings));
+                ownAddresses(settings).map(InetAddress::getHostAddress).toList());
     }
 
     /** A service that moves because of its colocation is as forced and as urgent as the one that it follows. */
@@ -152,14 +153,12 @@ final class KitFacts {
     }
 
     /** Looks up no name: the paths are numeric, and consensus listens on each of them. */
-    private static List<String> ownAddresses(NodeSettings settings) {
+    static Stream<InetAddress> ownAddresses(NodeSettings settings) {
         return Stream.concat(
                         settings.paths().stream().map(path -> path.local()),
                         Stream.ofNullable(settings.consensus().get(settings.self())))
                 .flatMap(socket -> Stream.ofNullable(socket.getAddress()))
-                .map(InetAddress::getHostAddress)
-                .distinct()
-                .toList();
+                .distinct();
     }
 
     private static List<String> hosts(NodeAddress address) {

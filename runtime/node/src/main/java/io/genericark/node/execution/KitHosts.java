@@ -91,7 +91,7 @@ public final class KitHosts implements FencingAttempts.Host {
     private final RequestSender sender;
     private final KitHostRestarts restarts = new KitHostRestarts(Safeguard.ALL);
     private final List<BiConsumer<ActionOrder, FromHost.Finished>> answerListeners = new CopyOnWriteArrayList<>();
-    private volatile Consumer<Tag> exitListener = _ -> {};
+    
 
     private KitHostState state = new Stopped("not started", false);
     private @Nullable StandbyKitHost standby;
@@ -366,10 +366,6 @@ public final class KitHosts implements FencingAttempts.Host {
         answerListeners.add(listener);
     }
 
-    /** The listener learns of the exit of a main process before the core does. It must not block. */
-    void onExit(Consumer<Tag> listener) {
-        exitListener = listener;
-    }
 
     /** The kit-host's process while it starts or has a request. */
     synchronized OptionalLong busyProcess() {
@@ -497,7 +493,7 @@ public final class KitHosts implements FencingAttempts.Host {
 
     /** The next check of this resource goes before routine ones and inspections, because one of its processes has exited. */
     synchronized void suspect(Tag tag) {
-        exitListener.accept(tag);
+        
         sender.routineChecks().suspect(tag);
         current().ifPresent(client -> client.cancelInspections(tag.value()));
     }

@@ -83,7 +83,7 @@ class KitFactsTest {
         apply(new Command.Form("test", Timing.DEFAULT, new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER))));
         var tag = create("vip", Map.of(), Map.of()).tag();
 
-        var facts = KitFacts.of(ConfiguredNode.settings(ConfigFile.load(file).config()), state, tag, _ -> false);
+        var facts = KitFacts.of(ConfiguredNode.settings(ConfigFile.load(file).config()), state, tag);
 
         assertThat(facts.ownAddresses()).containsExactly("10.0.0.1", "10.1.0.1");
     }
