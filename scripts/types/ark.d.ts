@@ -22,8 +22,6 @@ declare namespace ark {
     remote?: boolean;
     /** True if quickCheck notices a stopped service, so that it confirms each remove. False if it may stay healthy, as for a route. */
     checkAfterRemove?: boolean;
-    /** Declares that nothing has to end on a node that fails, as for a route. Anything else that ark cannot kill needs ctx.letGo. */
-    releaseStep?: 'none';
     /** False if its database cannot wait for standbys: the synchronous modes of replication are then refused. */
     synchronous?: boolean;
     /** Whether it only leads clients to a node, as an address or a DNS record does: standbys then check its parents without it. */

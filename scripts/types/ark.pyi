@@ -42,7 +42,6 @@ class Kit(TypedDict, total=False):
     user: str
     remote: bool
     checkAfterRemove: bool
-    releaseStep: Literal['none']
     synchronous: bool
     address: bool
     mount: bool

@@ -86,8 +86,6 @@ public enum Safeguard {
     REMAINING_PROCESSES_ARE_ENDED,
     /** A resource has not stopped while a trusted check finds it healthy. */
     HEALTHY_CHECK_BLOCKS,
-    /** A check that is not trusted may have started the service again, so another remove follows it. */
-    UNTRUSTED_CHECK_IS_UNDONE,
     /** After a failed remove, the guard kills the resource's processes and runs its release steps. */
     FAILED_REMOVE_IS_RELEASED,
     /** A check that failed before a remove does not show that the remove has worked. */

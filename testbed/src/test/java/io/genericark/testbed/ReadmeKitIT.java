@@ -1,8 +1,8 @@
 package io.genericark.testbed;
 
-import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
+import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -149,7 +149,7 @@ class StopRuleIT {
         var tag = new Tag("daemon-fatal");
         table.lab().set(tag, A, Flag.START_FAILS);
 
-        assertThat(table.start(tag, "restore-timeout=1h")).contains("FATAL: cannot open the database");
+        assertThat(table.start(tag, "restore-timeout=20s")).contains("FATAL: cannot open the database");
     }
 
     @Test

@@ -63,7 +63,7 @@ final class StopTable implements AutoCloseable {
         WITHOUT
     }
 
-    /** A start that waits for its timeout fails the test. */
+    /** Only a first start that fails may wait for its timeout. */
     private static final Policy POLICY = new Policy(
                     1_000, 1, 3_600_000, 15_000, 10_000, 60_000, LocalRecovery.OFF, Switchback.INTELLIGENT)
             .withUnansweredToAct(2);
@@ -171,7 +171,7 @@ final class StopTable implements AutoCloseable {
             accepted(
                     cluster.node(B),
                     new Command.CreateResource(Resource.of(tag, kit.kit(), tag.value(), new TreeMap<>())
-                            .withPolicy(POLICY)
+                            .withPolicy(fault == Fault.START_FAILS ? POLICY.withRestoreTimeoutMillis(20_000) : POLICY)
                             .withPriorities(new TreeMap<>(Map.of(A, 1, B, 2)))));
             if (fault == Fault.START_FAILS) {
                 lab.set(tag, A, Flag.START_FAILS);

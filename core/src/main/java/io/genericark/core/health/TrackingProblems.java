@@ -7,6 +7,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.advice.Advice;
 import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
+import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
@@ -28,37 +29,24 @@ public final class TrackingProblems {
     public static Stream<Problem> notes(ClusterState state, Tag tag) {
         var resource = state.resources().get(tag);
         var tracking = state.trackingOf(tag);
-        return resource == null || StopContracts.of(resource, tracking).isCheckDeclared()
-                ? Stream.empty()
-                : unproven(resource, tracking).stream();
+        if (resource == null || !isUnproven(resource, tracking)) {
+            return Stream.empty();
+        }
+        return Stream.of(note(
+                "unproven ",
+                resource,
+                Message.of(MessageId.CHECK_NOT_PROVEN, tag),
+                Message.of("it has never failed for the stopped service, so it does not confirm a stop"),
+                Message.of(
+                        "if the service ran already: ark resource set {} --policy check-after-remove=on."
+                                + " If the check is meant to stay healthy, set it to off",
+                        tag)));
     }
 
-    private static Optional<Problem> unproven(Resource resource, Tracking tracking) {
-        var tag = resource.tag();
-        var what = Message.of(MessageId.CHECK_NOT_PROVEN, tag);
-        return switch (tracking.whenStopped()) {
-            case HEALTHY ->
-                Optional.of(note(
-                        "unproven ",
-                        resource,
-                        what,
-                        Message.of(
-                                "it said healthy while the service should have been stopped, so it does not confirm a stop"),
-                        Message.of(
-                                "if the service ran already: ark resource set {} --policy check-after-remove=on."
-                                        + " If the check is meant to stay healthy, set it to off",
-                                tag)));
-            case UNKNOWN ->
-                Optional.of(note(
-                        "unproven ",
-                        resource,
-                        what,
-                        Message.of("its result for the stopped service was unknown, so it may not notice a crash"),
-                        Message.of(
-                                "make quickCheck fail while the service is stopped; ark kit test {} tries that",
-                                resource.kit())));
-            case NOT_ASKED, FAILED, UNANSWERED -> Optional.empty();
-        };
+    private static boolean isUnproven(Resource resource, Tracking tracking) {
+        return (tracking.check() == Tracking.Check.UNDECLARED || tracking.check() == Tracking.Check.PROMISED)
+                && resource.policy().checkAfterRemove() == CheckAfterRemove.AUTO
+                && !tracking.hasNoticedAStop();
     }
 
     /** For {@code ark doctor}: the type that each kit without one should declare. A healthy status leaves these out. */
@@ -93,7 +81,7 @@ public final class TrackingProblems {
                 Message.of("if its processes are the service, add type = daemon to the description of kit {}", kit);
             case RELEASE_STEPS, PROCESSES_AND_STEPS ->
                 Message.of("add type = managed to the description of kit {}", kit);
-            case UNKNOWN, NOTHING, ONLY_KIT, OUTLIVED, ESCAPED ->
+            case UNKNOWN, NOTHING, ONLY_KIT ->
                 Message.of(
                         "add type = managed to the description of kit {}, or type = external if nothing on the node has to end",
                         kit);

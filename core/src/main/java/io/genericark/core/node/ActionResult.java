@@ -35,9 +35,7 @@ public record ActionResult(
         /** The check has found the service stopped, and not just sick. */
         STOPPED,
         /** The remove of an undeclared kit has returned its failure instead of throwing it. */
-        RETURNED_FAILURE,
-        /** The remove has failed, and the kit-host has then seen the resource's processes end. */
-        PROCESSES_ENDED
+        RETURNED_FAILURE
     }
 
     /** Whether a restore with the outcome NOT_STARTED has only given way to another node. */

@@ -36,10 +36,6 @@ public record StopProgress(Probe before, Remove remove, Release release, Probe a
         /** It has failed, and the check has then answered that the service is stopped. */
         NEEDLESS,
         FAILED,
-        /** It has failed, and the processes that it left have ended since. */
-        FAILED_BUT_ENDED,
-        /** It had succeeded, and has run once more, because a check that is not trusted did not confirm it. */
-        REPEATED,
         /** An operator has stopped the resource by hand, and has confirmed that. */
         CONFIRMED
     }

@@ -7,7 +7,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * {@link StopContract} that decisions read.
  *
  * @param hasReleaseSteps whether its kit has registered any since its last restore. The default step, its remove, does not count
- * @param whenStopped what the check has answered while the resource was stopped: before a start, or after a remove
+ * @param whenStopped how the check of a kit without a type has failed before a start, if it has
  * @param hasNothingToRelease whether its kit declares that nothing has to end on a node that fails
  * @param lacksOwnHome only in stored logs; no rule reads it
  * @param releaseMillis how long its release steps may take unless a policy says otherwise; 0 for the cluster's release time
@@ -51,9 +51,8 @@ public record Tracking(
         SEEN,
         /** The processes of the last restore have all ended before the resource was healthy. */
         ENDED_EARLY,
-        /** All processes have ended, and the resource is still healthy: something else may have started it again, or the check lags behind. */
+        /** Only from version 0.7.0, like {@link #ESCAPED}. Both mean the same as {@link #NONE}. */
         OUTLIVED,
-        /** The resource has outlived its processes for longer than a check lags, so their end says nothing about the service. */
         ESCAPED
     }
 
@@ -65,14 +64,14 @@ public record Tracking(
         REPLICATED,
         DECLARED_ON,
         DECLARED_OFF,
-        /** The contract of the kit's kind promises a check that notices a stop, as that of OCF agents and init scripts does. */
+        /** Undeclared, and also the standby check: the {@code status} of an init script. */
         PROMISED,
         /** Only in stored logs, where it means the same as {@link #DECLARED_OFF}. */
         PRESUMED_OFF,
         UNDECLARED
     }
 
-    /** An answer of the check. */
+    /** An answer of the check. {@link #HEALTHY} and {@link #UNKNOWN} come only from version 0.7.0, and mean the same as {@link #NOT_ASKED}. */
     public enum Answer {
         NOT_ASKED,
         HEALTHY,
@@ -92,11 +91,18 @@ public record Tracking(
                 && (type == Type.MANAGED || (type == Type.UNDECLARED && !hasNothingToRelease));
     }
 
-    /** A node that got the resource by a move has no answer of its own yet, and takes over that of the last owner. */
-    public Tracking inheriting(Tracking lastOwners) {
-        var theirs = lastOwners.whenStopped;
-        return isKnown() && type == Type.UNDECLARED && whenStopped == Answer.NOT_ASKED && theirs != Answer.UNKNOWN
-                ? withWhenStopped(theirs)
-                : this;
+    /** Whether the kit has no type, and the processes of its start are taken for the service. */
+    public boolean runsByProcesses() {
+        return type == Type.UNDECLARED && (processes == Processes.SEEN || processes == Processes.ENDED_EARLY);
+    }
+
+    /** Whether the check has been seen to fail for the stopped service. */
+    public boolean hasNoticedAStop() {
+        return whenStopped == Answer.FAILED || isSilentWhenStopped();
+    }
+
+    /** Whether the check times out for the stopped service. */
+    public boolean isSilentWhenStopped() {
+        return whenStopped == Answer.UNANSWERED;
     }
 }

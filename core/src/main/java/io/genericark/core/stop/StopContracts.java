@@ -5,22 +5,21 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.StopContract;
 import io.genericark.core.resource.StopContract.Confirmation;
 import io.genericark.core.resource.StopContract.EndedBy;
-import io.genericark.core.resource.StopContract.Proof;
 import io.genericark.core.resource.Tracking;
-import io.genericark.core.stop.undeclared.Inference;
 
 /**
  * The one place that says what ends a resource, and what its check proves. Pure.
  *
  * <pre>
- * type        is ended by          a stop calls the check
- * daemon      its processes        if it has found no process to end
- * managed     its release steps    always
- * external    nothing              never
- * undeclared  see Inference
+ * type        is ended by                            a stop calls a trusted check
+ * daemon      its processes                          if it has found no process to end
+ * managed     its release steps                      always
+ * none        the same, and its processes if any     always, unless remove has succeeded and those processes have ended
+ * external    nothing                                never
  * </pre>
  *
- * The policy {@code check-after-remove} overrides the last column, and so does the kit's {@code checkAfterRemove = false}.
+ * A type makes the check trusted. Without one, it is trusted once it has failed for the stopped service. The kit's {@code checkAfterRemove}
+ * overrides that, and the policy {@code check-after-remove} overrides the kit.
  */
 public final class StopContracts {
     private StopContracts() {}
@@ -30,28 +29,40 @@ public final class StopContracts {
     }
 
     public static StopContract of(CheckAfterRemove policy, Tracking facts) {
-        return switch (facts.type()) {
-            case UNDECLARED -> Inference.contract(policy, facts);
-            case DAEMON ->
-                declared(facts.hasReleaseSteps() ? EndedBy.PROCESSES_AND_STEPS : EndedBy.PROCESSES, policy, facts);
-            case MANAGED -> declared(facts.hasReleaseSteps() ? EndedBy.RELEASE_STEPS : EndedBy.ONLY_KIT, policy, facts);
-            case EXTERNAL -> declared(facts.hasReleaseSteps() ? EndedBy.RELEASE_STEPS : EndedBy.NOTHING, policy, facts);
+        var isTrusted = isTrusted(policy, facts);
+        return new StopContract(
+                endedBy(facts), isTrusted, isTrusted ? confirmation(policy, facts) : Confirmation.NEVER);
+    }
+
+    private static EndedBy endedBy(Tracking facts) {
+        if (!facts.isKnown()) {
+            return EndedBy.UNKNOWN;
+        } else if (facts.type() == Tracking.Type.DAEMON || facts.runsByProcesses()) {
+            return facts.hasReleaseSteps() ? EndedBy.PROCESSES_AND_STEPS : EndedBy.PROCESSES;
+        } else if (facts.hasReleaseSteps()) {
+            return EndedBy.RELEASE_STEPS;
+        }
+        return facts.type() == Tracking.Type.EXTERNAL ? EndedBy.NOTHING : EndedBy.ONLY_KIT;
+    }
+
+    private static boolean isTrusted(CheckAfterRemove policy, Tracking facts) {
+        return switch (facts.check()) {
+            case NONE, REPLICATED -> false;
+            case DECLARED_ON -> policy != CheckAfterRemove.OFF;
+            case DECLARED_OFF, PRESUMED_OFF -> policy == CheckAfterRemove.ON;
+            case PROMISED, UNDECLARED ->
+                policy == CheckAfterRemove.AUTO ? facts.hasNoticedAStop() : policy == CheckAfterRemove.ON;
         };
     }
 
-    private static StopContract declared(EndedBy endedBy, CheckAfterRemove policy, Tracking facts) {
-        var isProof = switch (policy) {
-            case AUTO -> facts.check() == Tracking.Check.DECLARED_ON;
-            case ON -> facts.check() == Tracking.Check.DECLARED_ON || facts.check() == Tracking.Check.DECLARED_OFF;
-            case OFF -> false;
-        };
-        var isEndSeen = facts.processes() == Tracking.Processes.SEEN && policy != CheckAfterRemove.ON;
-        return new StopContract(
-                endedBy,
-                isProof ? Proof.LOCAL : Proof.NONE,
-                isProof && !isEndSeen ? Confirmation.ALWAYS : Confirmation.NEVER,
-                true,
-                false);
+    /** The end of the service's processes is proof enough, and some checks notice it late. */
+    private static Confirmation confirmation(CheckAfterRemove policy, Tracking facts) {
+        if (facts.processes() != Tracking.Processes.SEEN || policy == CheckAfterRemove.ON) {
+            return Confirmation.ALWAYS;
+        } else if (facts.type() == Tracking.Type.DAEMON) {
+            return Confirmation.NEVER;
+        }
+        return facts.check() == Tracking.Check.UNDECLARED ? Confirmation.AFTER_FAILED_REMOVE : Confirmation.ALWAYS;
     }
 
     /**
@@ -59,11 +70,13 @@ public final class StopContracts {
      * fail to stop what has crashed.
      */
     public static boolean mayHaveStoppedAnyway(CheckAfterRemove policy, Tracking facts, Failure failure) {
-        return switch (facts.type()) {
-            case UNDECLARED -> failure == Failure.RETURNED && Inference.isSeenOnlyByItsCheck(policy, facts);
-            case MANAGED -> of(policy, facts).isCheckTrusted();
-            case DAEMON, EXTERNAL -> false;
-        };
+        var contract = of(policy, facts);
+        return contract.isCheckTrusted()
+                && switch (facts.type()) {
+                    case UNDECLARED -> failure == Failure.RETURNED && !contract.isTracked();
+                    case MANAGED -> true;
+                    case DAEMON, EXTERNAL -> false;
+                };
     }
 
     /** How a remove has reported its failure. */

@@ -34,13 +34,4 @@ class TrackingTest {
                         .isCheckTrusted())
                 .isEqualTo(isTrusted);
     }
-
-    @ParameterizedTest
-    @CsvSource({"DECLARED_ON, FAILED, true", "DECLARED_ON, HEALTHY, false", "UNDECLARED, NOT_ASKED, false"})
-    void aCheckThatWasHealthyWithoutAStartFindsNoLocalCopy(Check check, Answer whenStopped, boolean findsOne) {
-        assertThat(StopContracts.of(CheckAfterRemove.AUTO, new Tracking(Processes.NONE, false, check, whenStopped))
-                                .proof()
-                        == StopContract.Proof.LOCAL)
-                .isEqualTo(findsOne);
-    }
 }

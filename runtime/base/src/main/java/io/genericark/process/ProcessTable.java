@@ -1,9 +1,7 @@
 package io.genericark.process;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -26,7 +24,6 @@ import java.util.stream.Stream;
 public final class ProcessTable {
 
     private static final Path PROC = Path.of("/proc");
-    private static final String TCP_LISTEN = "0A";
     private static final long STOP_SIGNALS = (1L << (2 - 1)) | (1L << (3 - 1)) | (1L << (15 - 1));
 
     private ProcessTable() {}
@@ -108,50 +105,6 @@ public final class ProcessTable {
 
     private static String stream(long pid, String descriptor) {
         return Platform.isWindows() ? "" : target(PROC.resolve(Long.toString(pid), "fd", descriptor));
-    }
-
-    /** Whether a process holds a TCP socket that listens; false if it has ended, and where that is not known. */
-    public static boolean isListening(long pid) {
-        return listening(Set.of(pid)).contains(pid);
-    }
-
-    /** Those for which {@link #isListening} holds. Reads the tables of a network namespace once, and only for a process that has a socket. */
-    public static Set<Long> listening(Set<Long> pids) {
-        Map<String, Set<String>> byNamespace = new HashMap<>();
-        Set<Long> found = new HashSet<>();
-        for (long pid : pids) {
-            Path directory = PROC.resolve(Long.toString(pid));
-            String namespace = target(directory.resolve("ns/net"));
-            try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(directory.resolve("fd"))) {
-                for (Path descriptor : descriptors) {
-                    String target = target(descriptor);
-                    if (target.startsWith("socket:") && !byNamespace.containsKey(namespace)) {
-                        byNamespace.put(namespace, listeningSockets(directory));
-                    }
-                    if (byNamespace.getOrDefault(namespace, Set.of()).contains(target)) {
-                        found.add(pid);
-                        break;
-                    }
-                }
-            } catch (IOException | UncheckedIOException | DirectoryIteratorException ended) {
-                // then it holds no socket
-            }
-        }
-        return found;
-    }
-
-    /** The kernel lists them first, so the connections of a busy server are not read. Source: Linux, Documentation/networking/proc_net_tcp.rst. */
-    private static Set<String> listeningSockets(Path process) throws IOException {
-        Set<String> sockets = new HashSet<>();
-        for (Path table : List.of(process.resolve("net/tcp"), process.resolve("net/tcp6"))) {
-            try (Stream<String> lines = Files.exists(table) ? Files.lines(table) : Stream.empty()) {
-                lines.skip(1)
-                        .map(line -> line.strip().split(" +", -1))
-                        .takeWhile(fields -> fields.length > 9 && fields[3].equals(TCP_LISTEN))
-                        .forEach(fields -> sockets.add("socket:[" + fields[9] + "]"));
-            }
-        }
-        return sockets;
     }
 
     private static String target(Path descriptor) {

@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Ownership;
-import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
@@ -209,7 +208,7 @@ class DeclaredKitsTest {
 
         assertThat(file("saved")).exists();
         assertThat(removed.outcome()).isEqualTo(outcome);
-        assertThat(removed.warning().contains("only after half")).isEqualTo(needsSignal);
+        assertThat(removed.warning().contains("outlived remove")).isEqualTo(needsSignal);
     }
 
     @ParameterizedTest

@@ -3,9 +3,11 @@ package io.genericark.kithost;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.api.ActionTimeouts;
 import io.genericark.api.FreePort;
 import io.genericark.api.Ownership;
 import io.genericark.api.Ownership.Cause;
+import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
@@ -23,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +79,7 @@ class FirstAttemptsTest {
                     "export const restore = (ctx) => ctx.spawn(['sleep', '1']);\nexport const remove = (ctx) => ctx.removeFile('SHOPCTL.pid');",
             "unchecked.js", "export const restore = () => false;\nexport const remove = (ctx) => ctx.exec(['false']);");
 
+    private final Map<String, Answer> logged = new HashMap<>();
     private Path directory;
     private HostUnderTest host;
 
@@ -88,7 +92,7 @@ class FirstAttemptsTest {
         for (var other : OTHERS.entrySet()) {
             install(new Attempt(other.getKey(), Verdict.WORKS, "", other.getValue()));
         }
-        for (var kit : List.of("recorded.js", "learning.js", "hook.js")) {
+        for (var kit : List.of("heir.js")) {
             install(new Attempt(kit, Verdict.WORKS, "", CARELESS.formatted("")));
         }
         install(new Attempt("sick.js", Verdict.WORKS, "", RETURNING.formatted("false")));
@@ -140,8 +144,18 @@ class FirstAttemptsTest {
         return directory.resolve("shops").resolve(kit);
     }
 
+    /** Tells the kit-host what the cluster's log would. */
     private FromHost.Finished run(String kit, KitAction action) {
-        return run(kit, action, Cause.START, 90_000);
+        var check = new CheckFacts(CheckFacts.Policy.AUTO, logged.getOrDefault(kit, Answer.NOT_ASKED), false);
+        var finished = host.run(
+                kit,
+                action,
+                kit,
+                kit,
+                HostUnderTest.facts(facts(Cause.START).ownership(), ActionTimeouts.DEFAULT, check),
+                90_000);
+        finished.observation().ifPresent(seen -> logged.put(kit, seen.whenStopped()));
+        return finished;
     }
 
     private FromHost.Finished run(String kit, KitAction action, Cause cause, long timeoutMillis) {
@@ -204,7 +218,7 @@ class FirstAttemptsTest {
         assertThat(seen.processes()).isEqualTo(Processes.NONE);
         assertThat(seen.check()).isIn(Check.UNDECLARED, Check.PROMISED);
         assertThat(seen.whenStopped()).isEqualTo(Answer.FAILED);
-        assertThat(seen.hasReleaseSteps()).isEqualTo(seen.check() == Check.PROMISED);
+        assertThat(seen.hasReleaseSteps()).isFalse();
         assertQuiet(run(kit, KitAction.QUICK_CHECK), Outcome.HEALTHY);
         assertQuiet(run(kit, KitAction.REMOVE), Outcome.OK);
 
@@ -225,7 +239,7 @@ class FirstAttemptsTest {
 
         assertThat(restored.outcome()).isEqualTo(Outcome.OK);
         assertThat(restored.warning()).contains(attempt.told(), "Next: ");
-        assertThat(restored.observation().orElseThrow().whenStopped()).isIn(Answer.HEALTHY, Answer.UNKNOWN);
+        assertThat(restored.observation().orElseThrow().whenStopped()).isEqualTo(Answer.NOT_ASKED);
         assertThat(removeWithFailingStop(kit).outcome()).isEqualTo(Outcome.BROKEN);
     }
 
@@ -287,19 +301,6 @@ class FirstAttemptsTest {
         return finished.observation().orElseThrow().detail();
     }
 
-    @ParameterizedTest
-    @CsvSource({"learning, false, FAILED", "hook, true, HEALTHY"})
-    void theFirstStopShowsWhetherACheckNoticesIt(String kit, boolean staysHealthy, Answer learned) throws IOException {
-        run(kit, KitAction.RESTORE, Cause.FAILOVER, 90_000);
-        assertThat(whenStopped(run(kit, KitAction.QUICK_CHECK))).isEqualTo(Answer.NOT_ASKED);
-        run(kit, KitAction.REMOVE);
-        if (staysHealthy) {
-            Files.createFile(shop(kit).resolve("running"));
-        }
-
-        assertThat(whenStopped(host.probe(kit, kit, facts(Cause.FAILOVER)))).isEqualTo(learned);
-    }
-
     private static Answer whenStopped(FromHost.Finished finished) {
         return finished.observation().orElseThrow().whenStopped();
     }
@@ -317,13 +318,26 @@ class FirstAttemptsTest {
     }
 
     @Test
-    void aMoveRunsNoCheckFirstExceptASwitchoverWhileNoNodeKnowsItsAnswer() {
-        for (var cause : List.of(Cause.FAILOVER, Cause.SWITCHOVER, Cause.SWITCHOVER)) {
+    void aMoveRunsNoCheckFirst() {
+        for (var cause : List.of(Cause.FAILOVER, Cause.SWITCHOVER)) {
             assertQuiet(run("failover", KitAction.RESTORE, cause, 90_000), Outcome.OK);
             assertQuiet(run("failover", KitAction.REMOVE), Outcome.OK);
         }
 
-        assertThat(shop("failover").resolve("calls")).hasContent("start\nstop\nstatus\nstart\nstop\nstart\nstop");
+        assertThat(shop("failover").resolve("calls")).hasContent("start\nstop\nstart\nstop");
+    }
+
+    @Test
+    void theTrustInACheckComesWithTheResource() {
+        var known = HostUnderTest.facts(
+                facts(Cause.START).ownership(),
+                ActionTimeouts.DEFAULT,
+                new CheckFacts(CheckFacts.Policy.AUTO, Answer.FAILED, false));
+
+        var restored = host.run("heir", KitAction.RESTORE, "heir", "heir", known, 90_000);
+
+        assertThat(whenStopped(restored)).isEqualTo(Answer.FAILED);
+        assertThat(shop("heir").resolve("calls")).hasContent("start");
     }
 
     @Test
@@ -344,23 +358,5 @@ class FirstAttemptsTest {
         assertQuiet(restored, Outcome.OK);
         assertThat(restored.observation().orElseThrow().check()).isEqualTo(declared);
         assertThat(shop(kit).resolve("calls")).hasContent("start");
-    }
-
-    @Test
-    void anEditEndsTheDoubtAboutACheckThatCouldNotTell() throws IOException {
-        String text = CARELESS.formatted("");
-        install(new Attempt("edited.js", Verdict.WORKS, "", text.replace("'status']).ok", "'status']).ok || null")));
-        host.describe("edited");
-        assertThat(run("edited", KitAction.RESTORE).observation().orElseThrow().whenStopped())
-                .isEqualTo(Answer.UNKNOWN);
-
-        install(new Attempt("edited.js", Verdict.WORKS, "", text));
-
-        await().atMost(Duration.ofMinutes(2))
-                .until(() -> run("edited", KitAction.QUICK_CHECK)
-                                .observation()
-                                .orElseThrow()
-                                .whenStopped()
-                        == Answer.NOT_ASKED);
     }
 }

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,12 +74,7 @@ class LeftoversTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "sleep 600 &",
-                "env -i setsid sleep 600 &",
-                "su - nobody -s /bin/sh -c 'setsid sleep 600 &'",
-                "env -i setsid sh -c 'trap \"\" TERM; while :; do sleep 600; done' &",
-            })
+            strings = {"sleep 600 &", "env -i setsid sleep 600 &", "su - nobody -s /bin/sh -c 'setsid sleep 600 &'"})
     void aRemoveThatEndsNothingIsSeenThroughAndTheServiceIsEnded(String service) {
         new ScriptFiles(directory).restoring("leaky", service);
         assertThat(host.run("leaky", RESTORE, "web").outcome()).isEqualTo(Outcome.OK);
@@ -90,8 +86,8 @@ class LeftoversTest {
         assertThat(removed.outcome()).isEqualTo(Outcome.OK);
         assertThat(removed.leftovers()).isNotEmpty().allMatch(name -> name.matches("(sleep|sh) \\(\\d+\\)"));
         assertThat(removed.warning())
-                .startsWith("remove reported success but left ")
-                .contains(removed.leftovers().getFirst(), "Next: make remove of kit leaky stop everything that");
+                .contains("outlived remove")
+                .contains(removed.leftovers().getFirst(), "Next: make remove of kit leaky stop it");
     }
 
     /** As pam_systemd does with {@code su -}: the login's processes are moved to the group of a session. */
@@ -158,21 +154,17 @@ class LeftoversTest {
                 .executable("shop", "restore", restore + " & echo $! > pid; until [ -e up ]; do sleep 0.05; done")
                 .executable("shop", "remove", remove);
         assertThat(host.run("shop", RESTORE, "web", "", OWNED).outcome()).isEqualTo(Outcome.OK);
-        var removed = host.run("shop", REMOVE, "web", "", OWNED, timeoutMillis);
-        return removed.outcome() == Outcome.NOT_LOADED // the node orders it again
-                ? host.run("shop", REMOVE, "web", "", OWNED, timeoutMillis)
-                : removed;
+        return host.run("shop", REMOVE, "web", "", OWNED, timeoutMillis);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             sh -c './server; true' | kill $(cat pid)
             ./server               | true
-            ./server               | kill -STOP $(cat pid)
             su root -c ./server    | true
             """)
     void aServerThatTheRemoveHasNotReachedGetsSigtermInTimeToSave(String restore, String remove) {
-        var removed = removeInACluster(restore, remove, SAVING.formatted(""), 10_000);
+        var removed = removeInACluster(restore, remove, SAVING.formatted(""), 16_000);
 
         assertThat(directory.resolve("scripts/shop/saved")).exists();
         assertThat(removed.warning()).contains("ended it with SIGTERM");
@@ -180,7 +172,8 @@ class LeftoversTest {
 
     @Test
     void aServerThatASecondSigtermWouldAbortGetsNone() {
-        var removed = removeInACluster("./server", "kill $(cat pid)", SAVING.formatted("trap - TERM;"), 20_000);
+        var removed =
+                removeInACluster("./server", "kill $(cat pid)", SAVING.formatted("trap - TERM; sleep 4;"), 12_000);
 
         assertThat(directory.resolve("scripts/shop/saved")).exists();
         assertThat(removed.warning()).isEmpty();
@@ -203,7 +196,7 @@ class LeftoversTest {
     @CsvSource(delimiter = '|', textBlock = """
             kill $(cat pid)                    | 60000 | OK
             kill $(cat pid); sleep 0.5; exit 1 | 60000 | BROKEN
-            exit 1                             |  9000 | BROKEN
+            exit 1                             | 16000 | BROKEN
             """)
     void aWorkerSavesWhateverItsRemoveDoes(String remove, long timeoutMillis, Outcome outcome) {
         requireProgram("python3", "python3");
@@ -253,48 +246,13 @@ class LeftoversTest {
     }
 
     @Test
-    void aLateSigtermLeavesTheWorkerItsWholeTimeout() {
-        requireProgram("python3", "python3");
-
-        var removed = removeInACluster("./server", "true", WORKER.formatted(5), 9_000);
-
-        assertThat(directory.resolve("scripts/shop/saved")).exists();
-        assertThat(removed.warning()).contains("ended it with SIGTERM", "type = daemon");
-    }
-
-    @Test
-    void norDoesOneThatKeepsItsHandlerButHasClosedItsPort() {
-        requireProgram("python3", "python3");
-        var server = """
-                exec python3 -c '
-                import os, signal, socket, time
-                port = socket.create_server(("127.0.0.1", 0))
-                def stop(*_):
-                    if port.fileno() < 0:
-                        os._exit(1)
-                    port.close()
-                    time.sleep(5)
-                    open("saved", "w")
-                    os._exit(0)
-                signal.signal(signal.SIGTERM, stop)
-                open("up", "w")
-                time.sleep(600)'
-                """;
-
-        var removed = removeInACluster("./server", "kill $(cat pid)", server, 60_000);
-
-        assertThat(directory.resolve("scripts/shop/saved")).exists();
-        assertThat(removed.warning()).isEmpty();
-    }
-
-    @Test
     void aServerThatDoesNotEndGetsOneSigtermAndThenSigkill() {
         var server = "trap 'echo TERM >> signals' TERM; touch up; while :; do sleep 0.1; done";
 
         var removed = removeInACluster("./server", "true", server, 6_000);
 
         assertThat(directory.resolve("scripts/shop/signals")).hasContent("TERM");
-        assertThat(removed.warning()).contains("ended it with SIGKILL");
+        assertThat(removed.warning()).contains("got SIGKILL");
         assertThat(host.processesOf("web")).isEmpty();
     }
 
@@ -305,24 +263,20 @@ class LeftoversTest {
                 .processes();
     }
 
-    /** The main process ends, and the check still passes. Its child is a job, or else the server itself. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            touch up; exec sleep 600 | OUTLIVED
-            exec python3 -c 'import socket, time; s = socket.create_server(("127.0.0.1", 0)); open("up", "w"); time.sleep(600)' | SEEN
-            """)
-    void anOldChildDoesNotHideThatTheServiceHasOutlivedItsProcesses(String child, Processes expected)
-            throws IOException {
-        requireProgram("python3", "python3");
+    /** The main process ends, and the check still passes. Its child is a job. */
+    @Test
+    void anOldChildDoesNotHideThatTheServiceHasOutlivedItsProcesses() throws IOException {
         new ScriptFiles(directory)
-                .executable("shop", "child", child)
+                .executable("shop", "child", "touch up; exec sleep 600")
                 .executable(
                         "shop",
                         "restore",
                         "sh -c './child; true' & echo $! > pid; until [ -e up ]; do sleep 0.05; done")
                 .executable("shop", "quickCheck", "true")
-                .executable("shop", "remove", "true");
+                .executable("shop", "remove", "false");
         host.run("shop", RESTORE, "web", "", OWNED);
+        var started = Instant.now();
+        await().atMost(MINUTE).until(() -> Instant.now().isAfter(started.plusSeconds(2))); // the child is old now
         assertThat(processesAtCheck()).isEqualTo(Processes.SEEN);
 
         long main = pid("scripts/shop/pid");
@@ -330,28 +284,14 @@ class LeftoversTest {
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> ProcessTable.read(main).isEmpty());
 
-        assertThat(List.of(processesAtCheck(), processesAtCheck())).containsOnly(expected);
-    }
+        assertThat(List.of(processesAtCheck(), processesAtCheck())).containsOnly(Processes.NONE);
 
-    @Test
-    void anInitScriptWhoseStatusAlwaysSucceedsIsReleasedByItsProcesses() throws Exception {
-        var script = new ScriptFiles(directory).file("shop", """
-                #!/bin/sh
-                case $1 in
-                  start) sleep 600 & ;;
-                  stop) exit 1 ;;
-                  status) exit 0 ;;
-                esac
-                """);
-        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
-        host.run("shop", RESTORE, "web", "", OWNED);
-        var step = new ProcessBuilder(
-                "sh", directory.resolve("state/kits/release/web.sh").toString());
-        assertThat(step.start().waitFor()).isNotZero();
-
-        assertThat(processesAtCheck()).isEqualTo(Processes.SEEN);
-
-        assertThat(step.start().waitFor()).isZero();
+        // the check may only lag behind a crash, so a remove that finds nothing to stop does not block
+        assertThat(host.run("shop", REMOVE, "web", "", OWNED)
+                        .observation()
+                        .orElseThrow()
+                        .processes())
+                .isEqualTo(Processes.SEEN);
     }
 
     /** The restore leaves a process that prints something and ends, and the check fails. */
@@ -367,31 +307,14 @@ class LeftoversTest {
                 .until(() -> ProcessTable.read(process).isEmpty());
     }
 
-    private Processes processesAtCheck(String kit) {
-        return host.run(kit, QUICK_CHECK, kit, "", OWNED)
-                .observation()
-                .orElseThrow()
-                .processes();
-    }
-
     @Test
-    void aFirstStartWaitsForItsServiceAfterAClientHasEnded() throws IOException {
-        startAProcessThatEnds("client", "echo starting >&2");
+    void theCheckOfAStartWhoseProcessesHaveEndedSaysWhatTheyPrinted() throws IOException {
+        startAProcessThatEnds("shop", "echo cannot open the database >&2");
 
-        assertThat(processesAtCheck("client")).isEqualTo(Processes.SEEN);
-    }
+        var checked = host.run("shop", QUICK_CHECK, "shop", "", OWNED);
 
-    @Test
-    @Tag("long")
-    void aFirstStartEndsBeforeItsTimeoutOnlyIfItsProcessesHavePrintedAnError() throws IOException {
-        startAProcessThatEnds("client", "echo web");
-        startAProcessThatEnds("daemon", "echo cannot open the database >&2");
-
-        await().atMost(Duration.ofMinutes(2))
-                .pollInterval(Duration.ofSeconds(2))
-                .until(() -> processesAtCheck("daemon") == Processes.ENDED_EARLY);
-
-        assertThat(processesAtCheck("client")).isEqualTo(Processes.SEEN);
+        assertThat(checked.observation().orElseThrow().processes()).isEqualTo(Processes.ENDED_EARLY);
+        assertThat(checked.reason()).endsWith("printed last: cannot open the database");
     }
 
     /** Such as the one PostgreSQL server that a member and a primary resource have. */

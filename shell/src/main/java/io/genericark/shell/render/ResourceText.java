@@ -171,9 +171,6 @@ public final class ResourceText {
     }
 
     private static Message stopCheck(StopContract contract) {
-        if (contract.proof() == StopContract.Proof.WARNING) {
-            return Message.of("the check only warns until it has noticed a stop");
-        }
         return switch (contract.confirmation()) {
             case ALWAYS -> Message.of("the check confirms every stop");
             case AFTER_FAILED_REMOVE -> Message.of("the check confirms a stop whose remove has failed");
@@ -193,7 +190,7 @@ public final class ResourceText {
                         : Message.of("by its processes");
             case PROCESSES_AND_STEPS -> Message.of("by its processes and its release steps");
             case RELEASE_STEPS -> Message.of("by its release steps");
-            case NOTHING, ONLY_KIT, OUTLIVED, ESCAPED ->
+            case NOTHING, ONLY_KIT ->
                 tracking.isReleasedByRemove()
                         ? Message.of("by its remove")
                         : Message.of("not needed: nothing on its node has to end");

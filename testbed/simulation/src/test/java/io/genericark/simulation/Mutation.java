@@ -54,7 +54,6 @@ final class Mutation {
     private static final Set<Safeguard> OF_STOPS = Set.of(
             Safeguard.REMAINING_PROCESSES_ARE_ENDED,
             Safeguard.HEALTHY_CHECK_BLOCKS,
-            Safeguard.UNTRUSTED_CHECK_IS_UNDONE,
             Safeguard.FAILED_REMOVE_IS_RELEASED,
             Safeguard.SICK_IS_NOT_STOPPED,
             Safeguard.FAILED_IS_NOT_STOPPED);
@@ -262,7 +261,6 @@ final class Mutation {
                 plan.small(3, Timing.DEFAULT).only(Map.of(), 5_000).troubled(0);
             case REMAINING_PROCESSES_ARE_ENDED,
                     HEALTHY_CHECK_BLOCKS,
-                    UNTRUSTED_CHECK_IS_UNDONE,
                     FAILED_REMOVE_IS_RELEASED,
                     SICK_IS_NOT_STOPPED,
                     FAILED_IS_NOT_STOPPED ->

@@ -68,7 +68,6 @@ class MutationTest {
             Map.entry(Safeguard.POSTPONED_REMOVE_IS_REPEATED, 2L),
             Map.entry(Safeguard.REMAINING_PROCESSES_ARE_ENDED, 2L),
             Map.entry(Safeguard.HEALTHY_CHECK_BLOCKS, 0L),
-            Map.entry(Safeguard.UNTRUSTED_CHECK_IS_UNDONE, 1L),
             Map.entry(Safeguard.FAILED_REMOVE_IS_RELEASED, 0L),
             Map.entry(Safeguard.SICK_IS_NOT_STOPPED, 51L),
             Map.entry(Safeguard.FAILED_IS_NOT_STOPPED, 0L),

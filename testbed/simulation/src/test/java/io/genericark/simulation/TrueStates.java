@@ -20,7 +20,7 @@ import java.util.Set;
  * not, and a check fails for a sick service as for a stopped one. {@link OneActs} judges by what truly runs.
  *
  * <p>It leaves out what no observation could reveal, and what the failure model lists: a remove lies only to a check that is trusted and
- * would notice, a remove undoes what a check has repaired, a service does not fall sick during its stop, and an untracked service ends with the lease of its node.
+ * would notice,  a service does not fall sick during its stop, and an untracked service ends with the lease of its node.
  */
 final class TrueStates {
     private static final double FAULTS = 0.3;
@@ -45,9 +45,6 @@ final class TrueStates {
 
     /** Healthy at the beginning of their stop, and so until they end. */
     private final Set<Tag> healthyAtStop = new HashSet<>();
-
-    /** Started again by their check. */
-    private final Set<Tag> repaired = new HashSet<>();
 
     TrueStates(Machine machine) {
         this.machine = machine;
@@ -138,8 +135,6 @@ final class TrueStates {
     private ActionResult.Detail detail(ActionOrder order, ActionResult result) {
         if (!world.kitsDeclare || result.outcome() != Outcome.FAILED) {
             return ActionResult.Detail.NONE;
-        } else if (order.action() == Action.REMOVE && kind(order.tag()) == Kind.DAEMON && hasEnded(order.tag())) {
-            return ActionResult.Detail.PROCESSES_ENDED;
         } else if (order.action() == Action.REMOVE) {
             return order.actionId() % 2 == 0 ? ActionResult.Detail.RETURNED_FAILURE : ActionResult.Detail.NONE;
         }
@@ -159,7 +154,6 @@ final class TrueStates {
 
     void started(Tag tag) {
         healthyAtStop.remove(tag);
-        repaired.remove(tag);
     }
 
     ActionResult probe(ActionOrder order, ActionResult planned) {
@@ -171,25 +165,15 @@ final class TrueStates {
         } else if (isHealthy(tag)) {
             healthyAtStop.add(tag);
             return ActionResult.OK;
-        } else if (repairs(order) && !machine.acting.has(tag)) {
-            machine.acting.set(tag, RunningResources.Condition.WORKING);
-            repaired.add(tag);
-            return ActionResult.OK;
         }
         return planned.outcome() == Outcome.OK || planned.outcome() == Outcome.DRIFTED
                 ? ActionResult.of(Outcome.FAILED, "it does not work")
                 : planned;
     }
 
-    /** Whether the check starts the service when it finds it stopped. Such a check has never noticed a stop. */
-    private boolean repairs(ActionOrder order) {
-        var contract = contract(order);
-        return differ() && !contract.isTracked() && !contract.isCheckTrusted();
-    }
-
-    /** Ends what the check has started since the last remove, whatever this one reports. An external resource has nothing that could go on. */
+    /** An external resource has nothing that could go on, whatever its remove reports. */
     void removing(Tag tag) {
-        if (repaired.remove(tag) || type(tag) == Tracking.Type.EXTERNAL) {
+        if (type(tag) == Tracking.Type.EXTERNAL) {
             end(tag);
         }
     }

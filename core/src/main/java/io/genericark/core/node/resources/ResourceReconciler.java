@@ -277,10 +277,6 @@ public final class ResourceReconciler {
         return step.hasReached(in.sinceNanos() + STABLE_NANOS);
     }
 
-    static Tracking tracking(NodeStep step, Tag tag, LocalResource local) {
-        return local.tracking().inheriting(step.cluster.trackingOf(tag));
-    }
-
     static boolean isWatched(NodeStep step, Resource resource) {
         var node = step.cluster.nodes().get(step.self);
         return resource.monitoring() == Monitoring.ON && node != null && node.mode() != NodeMode.MAINTENANCE;
@@ -364,7 +360,7 @@ public final class ResourceReconciler {
                             || local.state() instanceof LocalState.Restored
                             || local.state() instanceof LocalState.Adopted);
             var note = !isNothingNew ? local.note() : state == known.state() ? known.remark() : Message.of("");
-            var tracking = reportedTracking(step, tag, local);
+            var tracking = reportedTracking(step, local);
             var changed = state != known.state()
                     || !StoredText.standsFor(known.note(), note.text())
                     || (tracking.isKnown() && !tracking.equals(step.cluster.trackingOf(tag)));
@@ -394,11 +390,11 @@ public final class ResourceReconciler {
                 new Command.Report(step.self, step.incarnation, epoch, tag, state, note, silent, tracking, serving));
     }
 
-    private static Tracking reportedTracking(NodeStep step, Tag tag, LocalResource local) {
+    private static Tracking reportedTracking(NodeStep step,  LocalResource local) {
         if (!local.isIn()) {
             return Tracking.UNKNOWN;
         }
-        var tracking = tracking(step, tag, local);
+        var tracking = local.tracking();
         return step.cluster.has(Feature.AWAITED_RELEASE_STEPS) ? tracking : tracking.withReleaseMillis(0);
     }
 

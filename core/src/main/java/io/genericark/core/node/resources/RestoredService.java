@@ -19,7 +19,7 @@ import io.genericark.core.resource.Tracking;
  * <pre>
  * the check finds it in service, or cannot tell    In
  * it finds it not in service, or gets no answer    checked again shortly, until the time of the restore is over; then Failed or Silent
- * it fails, and the restore's processes have ended  Failed at once, unless it has run without any before
+ * it fails, and the restore's processes have ended  Failed at once, if it has run by its processes before
  * it cannot tell after a check that failed         the same: nothing shows that this has changed
  * </pre>
  */
@@ -57,9 +57,11 @@ final class RestoredService {
         var silent = result.outcome() == ActionResult.Outcome.UNANSWERED;
         var checks = silent ? local.streak().withoutAnswer(0) : local.streak().withFailure(0);
         var enough = !silent || checks.unanswered() >= resource.policy().unansweredToAct();
+        // otherwise they may only have asked another program to start the service
         var hasEnded = result.outcome() == ActionResult.Outcome.FAILED
                 && result.tracking().processes() == Tracking.Processes.ENDED_EARLY
-                && !mayRunWithoutProcesses(step, resource);
+                && !result.tracking().hasReleaseSteps()
+                && step.cluster.trackingOf(resource.tag()).runsByProcesses();
         if (!hasEnded && (step.now < restored.untilNanos() || !enough)) {
             var reason = restored.reason().isEmpty()
                     ? Message.of(MessageId.START_UNCONFIRMED, Message.unstructured(result.reason()))
@@ -74,12 +76,6 @@ final class RestoredService {
         var warning = restored.warning().isEmpty() ? "" : " and warned: " + restored.warning();
         return local.failed(
                 Action.RESTORE, "it reported success" + warning + ", but quickCheck fails: " + result.reason());
-    }
-
-    /** True if the resource has been in service without processes that ark saw. Those of a start may then only ask another program to start it. */
-    private static boolean mayRunWithoutProcesses(NodeStep step, Resource resource) {
-        var last = step.cluster.lastOwners().get(resource.tag());
-        return last != null && last.tracking().processes() != Tracking.Processes.SEEN;
     }
 
     private static long pauseNanos(CheckStreak checks) {

@@ -4,7 +4,6 @@ import io.genericark.core.Safeguard;
 import io.genericark.core.node.StopProgress;
 import io.genericark.core.node.StopProgress.Probe;
 import io.genericark.core.node.StopProgress.Release;
-import io.genericark.core.node.StopProgress.Remove;
 import io.genericark.core.resource.StopContract;
 import io.genericark.core.resource.StopContract.Confirmation;
 import io.genericark.core.resource.StopContract.EndedBy;
@@ -19,20 +18,17 @@ import java.util.function.Predicate;
  * remove succeeds   Stopped: the kit-host has ended its remaining    Stopped.
  *                   processes before it reports that.
  * remove fails      The same release as after a lost lease.          Blocked, unless the check fails now and
- *                   Stopped when no process is left and the steps    was healthy before this remove, or the
- *                   have succeeded, also if there was nothing        start has left nothing.
+ *                   Stopped when no process is left and the steps    was healthy before this remove.
+ *                   have succeeded, also if there was nothing
  *                   left to kill.
  * </pre>
  *
- * A trusted check that stays healthy blocks in every cell; a tracked resource is released first. Any other check only delays a successful
- * remove for a moment, and leaves a warning. A failed remove needs no release if the check answers <i>stopped</i>, and blocks nothing if
- * nothing on the node has to end.
+ * Only a trusted check is called. If it stays healthy, it blocks in every cell; a tracked resource is released first. A failed remove needs
+ * no release if the check answers <i>stopped</i>, and blocks nothing if nothing on the node has to end.
  *
- * @param hasLeftNothing whether the start has failed without leaving a process, although the last owner ran the resource by its processes
- * @param undoing what stops the service again after a check that is not trusted has passed
  * @param keeps whether a safeguard is in force
  */
-record StopRule(StopContract contract, boolean hasLeftNothing, Step undoing, Predicate<Safeguard> keeps) {
+record StopRule(StopContract contract, Predicate<Safeguard> keeps) {
 
     /** What follows. */
     enum Step {
@@ -53,27 +49,17 @@ record StopRule(StopContract contract, boolean hasLeftNothing, Step undoing, Pre
     Step next(StopProgress progress, Time time) {
         if (progress.release() == Release.RUNNING) {
             return Step.AWAIT_RELEASE;
-        } else if (progress.release() == Release.FAILED && !onlyWarns(progress)) {
+        } else if (progress.release() == Release.FAILED) {
             return Step.BLOCKED;
         }
         return switch (progress.remove()) {
             case PENDING -> needsProbeFirst(progress) ? Step.PROBE : Step.REMOVE;
-            case SUCCEEDED -> isProbed(progress) ? unlessHealthy(progress, time) : Step.STOPPED;
+            case SUCCEEDED ->
+                contract.confirmation() == Confirmation.ALWAYS ? unlessHealthy(progress, time) : Step.STOPPED;
             case DOUBTFUL -> Step.PROBE;
-            case FAILED, FAILED_BUT_ENDED -> afterFailure(progress, time);
-            case NEEDLESS, REPEATED, CONFIRMED -> Step.STOPPED;
+            case FAILED -> afterFailure(progress, time);
+            case NEEDLESS, CONFIRMED -> Step.STOPPED;
         };
-    }
-
-    /** Whether the remove has succeeded, and the check is not trusted to contradict it. */
-    boolean onlyWarns(StopProgress progress) {
-        return (progress.remove() == Remove.SUCCEEDED || progress.remove() == Remove.REPEATED)
-                && !contract.isCheckTrusted();
-    }
-
-    /** A healthy answer takes an unproven check out of use, but the stop in which that happens is completed with it. */
-    private boolean isProbed(StopProgress progress) {
-        return contract.confirmation() == Confirmation.ALWAYS || progress.after() == Probe.HEALTHY;
     }
 
     /** The last regular check is too old to show that the service was healthy: a stop often begins because something has just failed. */
@@ -90,15 +76,10 @@ record StopRule(StopContract contract, boolean hasLeftNothing, Step undoing, Pre
             return Step.RELEASE;
         }
         if (needsNoKit(progress)) {
-            var hasEndedIt = (progress.release() == Release.SUCCEEDED || progress.remove() == Remove.FAILED_BUT_ENDED)
-                    && !contract.hasEscaped();
-            var needsCheck = mayProbe() && (contract.isCheckTrusted() || !hasEndedIt);
-            return needsCheck ? unlessHealthy(progress, time) : Step.STOPPED;
-        } else if (!mayProbe()) {
-            return hasLeftNothing ? Step.STOPPED : Step.BLOCKED;
+            return mayProbe() ? unlessHealthy(progress, time) : Step.STOPPED;
         }
         var wasHealthy = progress.before() == Probe.HEALTHY || !keeps.test(Safeguard.SICK_IS_NOT_STOPPED);
-        if (!wasHealthy && !hasLeftNothing) {
+        if (!mayProbe() || !wasHealthy) {
             return Step.BLOCKED;
         } else if (progress.after() == Probe.FAILED) {
             return Step.STOPPED;
@@ -117,9 +98,7 @@ record StopRule(StopContract contract, boolean hasLeftNothing, Step undoing, Pre
 
     /** A release needs no kit-host, so it stands in for a probe that cannot run. */
     private Step unconfirmed(StopProgress progress, Time time) {
-        if (onlyWarns(progress) && (time == Time.OVER || progress.release() != Release.NOT_TRIED)) {
-            return stopOnceMore(progress);
-        } else if (time == Time.LEFT) {
+        if (time == Time.LEFT) {
             return Step.PROBE;
         } else if (!needsNoKit(progress)) {
             return Step.BLOCKED;
@@ -127,13 +106,6 @@ record StopRule(StopContract contract, boolean hasLeftNothing, Step undoing, Pre
             return Step.RELEASE;
         }
         return progress.after() == Probe.LOST ? Step.STOPPED : Step.BLOCKED;
-    }
-
-    /** The check may be one that repairs, and may have started the service again. */
-    private Step stopOnceMore(StopProgress progress) {
-        return progress.release() == Release.NOT_TRIED && keeps.test(Safeguard.UNTRUSTED_CHECK_IS_UNDONE)
-                ? undoing
-                : Step.STOPPED;
     }
 
     /** If no kit-host has reported on the resource, what the guard has found is the only observation. */

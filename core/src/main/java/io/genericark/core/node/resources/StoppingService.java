@@ -19,19 +19,14 @@ import io.genericark.core.node.resources.StopRule.Step;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.resource.StopContract;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.stop.StopContracts;
 import io.genericark.core.stop.StopContracts.Failure;
-import io.genericark.core.stop.undeclared.Inference;
 
 /** One attempt to stop a resource: records what each action shows, and orders what {@link StopRule} asks for next. */
 final class StoppingService {
     /** A release step may return a moment before its service has ended. */
     private static final long AFTER_RELEASE_NANOS = 5_000_000_000L;
-
-    /** How long a check that is not trusted may delay a move. */
-    private static final long UNTRUSTED_CHECK_NANOS = 2_000_000_000L;
 
     private static final long SHORTEST_PAUSE_NANOS = 20_000_000;
     private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
@@ -89,25 +84,16 @@ final class StoppingService {
             return step.keeps(Safeguard.POSTPONED_REMOVE_IS_REPEATED) ? local.idle() : LocalResource.OUT;
         }
         var stop = attempt(step, local);
-        var hasEnded = result.outcome() == ActionResult.Outcome.OK || result.outcome() == ActionResult.Outcome.FAILED;
-        if (stop.progress().remove() == Remove.SUCCEEDED && hasEnded) { // many kits fail to stop what has stopped
-            return conclude(
-                    step, resource, local, stop.withProgress(stop.progress().with(Remove.REPEATED)));
-        } else if (result.outcome() == ActionResult.Outcome.FAILED
-                && mayHaveStoppedAnyway(step, resource, local, result)) {
+        if (result.outcome() == ActionResult.Outcome.FAILED && mayHaveStoppedAnyway(resource, local, result)) {
             return local.with(stop.withProgress(stop.progress().with(Remove.DOUBTFUL))
                     .probing(step.now, step.now)
                     .withWarning(failure(resource, result.reason())));
         } else if (result.outcome() != ActionResult.Outcome.OK) {
-            var how = result.detail() == ActionResult.Detail.PROCESSES_ENDED ? Remove.FAILED_BUT_ENDED : Remove.FAILED;
-            return failed(step, resource, local, how, result.reason());
+            return removeFailed(step, resource, local, result.reason());
         }
         var running = local.running();
         var progress = stop.progress().with(Remove.SUCCEEDED);
         var until = running == null ? step.now : running.deadlineNanos();
-        if (rule(step, resource, local, stop).onlyWarns(progress)) {
-            until = Math.min(until, step.now + UNTRUSTED_CHECK_NANOS);
-        }
         return conclude(
                 step,
                 resource,
@@ -115,22 +101,16 @@ final class StoppingService {
                 stop.withProgress(progress).probing(step.now, until).withWarning(result.warning()));
     }
 
-    private static boolean mayHaveStoppedAnyway(
-            NodeStep step, Resource resource, LocalResource local, ActionResult removed) {
+    private static boolean mayHaveStoppedAnyway(Resource resource, LocalResource local, ActionResult removed) {
         return StopContracts.mayHaveStoppedAnyway(
                 resource.policy().checkAfterRemove(),
-                ResourceReconciler.tracking(step, resource.tag(), local),
+                local.tracking(),
                 removed.detail() == ActionResult.Detail.RETURNED_FAILURE ? Failure.RETURNED : Failure.THROWN);
     }
 
     static LocalResource removeFailed(NodeStep step, Resource resource, LocalResource local, String reason) {
-        return failed(step, resource, local, Remove.FAILED, reason);
-    }
-
-    private static LocalResource failed(
-            NodeStep step, Resource resource, LocalResource local, Remove how, String reason) {
         var stop = attempt(step, local);
-        stop = stop.withProgress(stop.progress().with(how)).withReason(failure(resource, reason));
+        stop = stop.withProgress(stop.progress().with(Remove.FAILED)).withReason(failure(resource, reason));
         return conclude(step, resource, local, stop);
     }
 
@@ -141,7 +121,7 @@ final class StoppingService {
                 result.detail() == ActionResult.Detail.STOPPED || !step.keeps(Safeguard.FAILED_IS_NOT_STOPPED)
                         ? Probe.STOPPED
                         : Probe.FAILED;
-            case UNANSWERED -> isSilentWhenStopped(step, resource, local) ? Probe.FAILED : Probe.INCONCLUSIVE;
+            case UNANSWERED -> isSilentWhenStopped(step, local) ? Probe.FAILED : Probe.INCONCLUSIVE;
             case UNKNOWN, INDETERMINATE, UNSUPPORTED -> Probe.INCONCLUSIVE;
             case TIMED_OUT, CANCELLED, POSTPONED -> Probe.LOST;
         };
@@ -149,9 +129,9 @@ final class StoppingService {
     }
 
     /** Silence ends the wait after a remove that has succeeded. After one that has failed, it may as well be a hang. */
-    private static boolean isSilentWhenStopped(NodeStep step, Resource resource, LocalResource local) {
+    private static boolean isSilentWhenStopped(NodeStep step, LocalResource local) {
         return attempt(step, local).progress().remove() == Remove.SUCCEEDED
-                && contract(step, resource, local).isSilentWhenStopped();
+                && local.tracking().isSilentWhenStopped();
     }
 
     static LocalResource probed(NodeStep step, Resource resource, LocalResource local, Probe seen) {
@@ -195,21 +175,8 @@ final class StoppingService {
     }
 
     private static Step next(NodeStep step, Resource resource, LocalResource local, Stopping stop) {
-        return rule(step, resource, local, stop)
+        return new StopRule(StopContracts.of(resource, local.tracking()), step::keeps)
                 .next(stop.progress(), step.now < stop.untilNanos() ? StopRule.Time.LEFT : StopRule.Time.OVER);
-    }
-
-    private static StopRule rule(NodeStep step, Resource resource, LocalResource local, Stopping stop) {
-        var tracking = ResourceReconciler.tracking(step, resource.tag(), local);
-        var hasLeftNothing = stop.before() instanceof LocalState.Failed failed
-                && failed.action() == Action.RESTORE
-                && Inference.hasLeftNothing(tracking, step.cluster.trackingOf(resource.tag()));
-        var undoing = Inference.hasOwnReleaseSteps(tracking) ? Step.RELEASE : Step.REMOVE;
-        return new StopRule(StopContracts.of(resource, tracking), hasLeftNothing, undoing, step::keeps);
-    }
-
-    private static StopContract contract(NodeStep step, Resource resource, LocalResource local) {
-        return StopContracts.of(resource, ResourceReconciler.tracking(step, resource.tag(), local));
     }
 
     /** Does at once what needs no action of the kit. */
@@ -220,24 +187,13 @@ final class StoppingService {
             case BLOCKED -> block(step, resource, local, stop);
             case STOPPED -> {
                 step.emit(new Effect.Stopped(resource.tag()));
-                yield LocalResource.out(warning(step, resource, local, stop));
+                yield LocalResource.out(stop.warning());
             }
         };
     }
 
-    private static String warning(NodeStep step, Resource resource, LocalResource local, Stopping stop) {
-        var after = stop.progress().after();
-        if ((after != Probe.HEALTHY && after != Probe.LOST)
-                || !rule(step, resource, local, stop).onlyWarns(stop.progress())) {
-            return stop.warning();
-        }
-        return (stop.warning().isEmpty() ? "" : stop.warning() + "; ") + resource.tag() + " may still run on "
-                + step.self
-                + ": its remove reported success, but quickCheck does not confirm that. This check has never noticed a stop, so the service moves on";
-    }
-
     private static LocalResource release(NodeStep step, Resource resource, LocalResource local, Stopping stop) {
-        var why = stop.progress().remove() == Remove.FAILED || stop.progress().remove() == Remove.FAILED_BUT_ENDED
+        var why = stop.progress().remove() == Remove.FAILED
                 ? stop.reason()
                 : unconfirmed(resource, local, stop.progress());
         step.note(Severity.ERROR, Message.of(MessageId.REMOVING_BY_FORCE, Message.unstructured(why)));
@@ -280,11 +236,6 @@ final class StoppingService {
                     resource,
                     "no process of the daemon is left, but its quickCheck passes, so a copy may run that ark has not"
                             + " started (if another program keeps the service, its kit needs type = managed)");
-        } else if (progress.after() == Probe.HEALTHY
-                && StopContracts.of(resource, local.tracking()).hasEscaped()) {
-            return failure(
-                    resource,
-                    "it reported success, but quickCheck still finds the service running, which may have been restarted by hand");
         }
         return failure(
                 resource,

@@ -7,7 +7,6 @@ import java.util.Set;
  * What a kit-host has observed about a resource, and what the kit declares. The core's {@code Tracking} and {@code ActionResult} have the
  * same constants, and explain them.
  *
- * @param whenStopped what the check has answered while the resource was stopped
  * @param detail about the action that has just ended
  */
 public record Observation(
@@ -73,18 +72,14 @@ public record Observation(
     public enum Detail {
         NONE,
         STOPPED,
-        RETURNED_FAILURE,
-        PROCESSES_ENDED
+        RETURNED_FAILURE
     }
 
     /** The processes of the resource that carry its mark. */
     public enum Processes {
         NONE,
         SEEN,
-        ENDED_EARLY,
-        OUTLIVED,
-        /** The service has outlived its processes for minutes. */
-        ESCAPED
+        ENDED_EARLY
     }
 
     /** What the kit says about calling its check for a stopped service. */
@@ -114,12 +109,10 @@ public record Observation(
         }
     }
 
-    /** An answer of the check. */
+    /** How the check has failed for the stopped service, if it has. */
     public enum Answer {
         NOT_ASKED,
-        HEALTHY,
         FAILED,
-        UNANSWERED,
-        UNKNOWN
+        UNANSWERED
     }
 }

@@ -52,7 +52,8 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
 
     @Override
     public Set<Ability> abilities() {
-        EnumSet<Ability> abilities = EnumSet.of(Ability.QUICK_CHECK, Ability.RECOVER, Ability.DEEP_CHECK);
+        EnumSet<Ability> abilities =
+                EnumSet.of(Ability.MANAGED, Ability.QUICK_CHECK, Ability.RECOVER, Ability.DEEP_CHECK);
         if (metaData.actions().contains("validate-all")) {
             abilities.add(Ability.PREFLIGHT);
         }
@@ -64,8 +65,7 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
         } else {
             abilities.add(Ability.NO_CHECK_AFTER_REMOVE);
         }
-        if (isFilesystem()) { // the monitor of any other agent may pass for a stopped service
-            abilities.add(Ability.MANAGED);
+        if (isFilesystem()) {
             abilities.add(Ability.PREPARE_MOVE);
         }
         return Set.copyOf(abilities);
@@ -245,11 +245,6 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
 
     private String unpromoted(ChildResult seen) {
         return agent.type() + " runs, but is not promoted (exit code " + seen.exitCode() + ")";
-    }
-
-    @Override
-    public boolean promisesToNoticeAStop() {
-        return true;
     }
 
     @Override

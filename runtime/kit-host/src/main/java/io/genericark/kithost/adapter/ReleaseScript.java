@@ -100,11 +100,6 @@ public final class ReleaseScript {
         return directory.toAbsolutePath().resolve(URLEncoder.encode(tag, StandardCharsets.UTF_8) + ".sh");
     }
 
-    /** The file by which the script of a resource, as {@code $0.blind}, knows that its service has stopped once its processes are killed. */
-    public static Path blindCheckFlag(Path directory, String tag) {
-        return Path.of(file(directory, tag) + ".blind");
-    }
-
     /** Quotes a word for a POSIX shell. */
     static String quoted(String word) {
         return "'" + word.replace("'", "'\\''") + "'";

@@ -6,8 +6,8 @@ public interface LocalCheck {
     /** Whether the check stays on this machine. False when it asks AWS or another machine, which may be silent instead of the service. */
     boolean isCheckLocal();
 
-    /** Whether the contract of its kind, such as OCF or LSB, promises a check that fails for a stopped service. */
-    default boolean promisesToNoticeAStop() {
+    /** Whether its quickCheck is also its standby check, as the {@code status} of an init script is. */
+    default boolean isStandbyCheck() {
         return false;
     }
 }

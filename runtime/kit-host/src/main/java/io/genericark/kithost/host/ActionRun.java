@@ -10,7 +10,6 @@ import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Observation.Detail;
-import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.Accounts;
 import io.genericark.kithost.calls.HostContext;
@@ -46,7 +45,7 @@ final class ActionRun {
     private final ActionRequest request;
     private final ActionContext context;
     private final TrackedResources resources;
-    private @Nullable Supervision undeclared;
+
     private @Nullable Supervision supervision;
     private volatile List<String> leftovers = List.of();
     private volatile Optional<Observation> observation = Optional.empty();
@@ -141,7 +140,10 @@ final class ActionRun {
         List<Long> before = request.action() == KitAction.RECOVER ? processes.main() : List.of();
         KitCall.Answer answer = call(catalogue);
         Thread.interrupted(); // the kit is done, and an interrupted thread cannot read files
-        Supervision last = Objects.requireNonNullElseGet(supervision, this::undeclared);
+        Supervision last = supervision;
+        if (last == null) { // the kit was not loaded
+            return answer;
+        }
         Supervision.Result result;
         try {
             result = last.finish(reply(answer));
@@ -195,14 +197,6 @@ final class ActionRun {
         }
     }
 
-    /** One serves all versions of the kit, because it remembers what was true before the first. */
-    private Supervision undeclared() {
-        if (undeclared == null) {
-            undeclared = resources.undeclared(context);
-        }
-        return undeclared;
-    }
-
     private KitCall.Answer call(Catalogue catalogue) {
         try {
             return request.traced()
@@ -228,10 +222,7 @@ final class ActionRun {
             return prepareAndAct(kit);
         }
         try {
-            Declaration declaration = Declaration.of(kit);
-            Supervision chosen = declaration.type() == ServiceType.UNDECLARED
-                    ? undeclared()
-                    : resources.declared(request, declaration);
+            Supervision chosen = resources.supervision(request, Declaration.of(kit));
             supervision = chosen;
             context.superviseBy(chosen);
             Optional<KitCall.Answer> refusal = prepare(kit).or(this::registerForcedStop);

@@ -140,8 +140,9 @@ record ForcedStops(ReleaseFiles files, RecoveryKit kit, ActionRequest request) {
             case DECLARED_OFF -> policy == CheckFacts.Policy.ON;
             case PROMISED, UNDECLARED ->
                 policy == CheckFacts.Policy.AUTO
-                        ? seen.filter(facts -> facts.whenStopped() == Observation.Answer.FAILED)
-                                .isPresent()
+                        ? seen.map(Observation::whenStopped)
+                                        .orElse(request.facts().check().whenStopped())
+                                == Observation.Answer.FAILED
                         : policy == CheckFacts.Policy.ON;
         };
     }

@@ -1,14 +1,11 @@
 package io.genericark.kithost.host;
 
-import io.genericark.api.KitException;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kithost.child.Children;
-import io.genericark.kithost.script.InstalledKit;
 import io.genericark.kithost.supervision.Declaration;
-import io.genericark.kithost.supervision.DeclaredResource;
+import io.genericark.kithost.supervision.SupervisedResource;
 import io.genericark.kithost.supervision.Supervision;
-import io.genericark.kithost.undeclared.UndeclaredResources;
 import io.genericark.release.ReleaseFiles;
 import java.io.IOException;
 import java.util.Map;
@@ -22,22 +19,21 @@ import org.slf4j.LoggerFactory;
  * What a kit-host keeps of each resource between its actions. The release steps and the copy of the kit outlast a remove until the node says
  * that the resource has stopped, because a check may still find it running. Thread-safe.
  */
-final class TrackedResources implements UndeclaredResources.Kits {
+final class TrackedResources {
     private static final Logger LOG = LoggerFactory.getLogger(TrackedResources.class);
 
     private final HostSettings settings;
     private final Catalogue catalogue;
     private final StoppedProcesses stoppedProcesses = new StoppedProcesses();
     private final HungProcesses hung = new HungProcesses();
-    private final UndeclaredResources undeclared;
-    private final Map<String, DeclaredResource> declared = new ConcurrentHashMap<>();
+
+    private final Map<String, SupervisedResource> supervised = new ConcurrentHashMap<>();
     private final Set<String> stopping = ConcurrentHashMap.newKeySet();
     private final Map<String, CompletableFuture<?>> discarding = new ConcurrentHashMap<>();
 
     TrackedResources(HostSettings settings, Catalogue catalogue) {
         this.settings = settings;
         this.catalogue = catalogue;
-        this.undeclared = new UndeclaredResources(settings, this);
     }
 
     StoppedProcesses stoppedProcesses() {
@@ -48,33 +44,15 @@ final class TrackedResources implements UndeclaredResources.Kits {
         return hung;
     }
 
-    /** The supervision of one action by one version of a kit that declares its type. */
-    Supervision declared(ActionRequest request, Declaration declaration) {
-        return declared.computeIfAbsent(request.tag(), tag -> new DeclaredResource(settings, tag))
+    /** The supervision of one action by one version of a kit. */
+    Supervision supervision(ActionRequest request, Declaration declaration) {
+        return supervised
+                .computeIfAbsent(request.tag(), tag -> new SupervisedResource(settings, tag))
                 .supervision(declaration);
-    }
-
-    Supervision undeclared(ActionContext context) {
-        return undeclared.supervision(context.request(), context);
     }
 
     Children children() {
         return catalogue.children();
-    }
-
-    @Override
-    public String nameOf(ActionRequest request) {
-        return Catalogue.bare(request.kit());
-    }
-
-    @Override
-    public String versionOf(ActionRequest request) {
-        try {
-            return catalogue.installed(request.kit()).map(InstalledKit::hash).orElse("");
-        } catch (KitException e) {
-            LOG.debug("no version of kit {}", request.kit(), e);
-            return "";
-        }
     }
 
     // ---- what outlasts a remove -----------------------------------------------------------------------------------

@@ -11,7 +11,7 @@
  *   <li>{@code ActionWarmUp}: runs the code of an action beforehand, so that the first outage does not wait for the JVM to load it.
  * </ul>
  *
- * <p>Uses the packages {@code child} (processes), {@code supervision} and {@code undeclared} (what surrounds a start, stop or check),
+ * <p>Uses the packages {@code child} (processes), {@code supervision} (what surrounds a start, stop or check),
  * {@code script}, {@code jar} and {@code adapter} (kinds of kits). The node does not use
  * this package: it exchanges messages with the process.
  */

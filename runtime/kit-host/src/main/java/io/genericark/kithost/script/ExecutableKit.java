@@ -25,7 +25,6 @@ import io.genericark.kithost.child.ExecRequest;
 import io.genericark.kithost.child.ScriptFault;
 import io.genericark.kithost.lifekeeper.LifeKeeperCommands;
 import io.genericark.kithost.lifekeeper.LifeKeeperPaths;
-import io.genericark.kithost.script.ScriptDescription.ReleaseStep;
 import io.genericark.kithost.supervision.Declaration;
 import io.genericark.process.FileAccess;
 import io.genericark.process.Platform;
@@ -72,6 +71,9 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     /** The exit code of an init script's {@code status} that cannot tell. */
     private static final int STATUS_UNKNOWN = 4;
 
+    /** Its exit codes for a dead service whose pid file or lock file is left. Source: LSB, Init Script Actions. */
+    private static final Set<Integer> STATUS_DEAD = Set.of(1, 2);
+
     private enum Form {
         DIRECTORY,
         ONE_FILE
@@ -82,7 +84,6 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     private final Verbs verbs;
     private final boolean isEmptyFile;
     private final MainProcesses mainProcesses = new MainProcesses();
-    private final ReleaseStep releaseStep;
 
     private ExecutableKit(
             KitDescriptor descriptor,
@@ -100,7 +101,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
                 form == Form.DIRECTORY ? location : location.resolveSibling("."),
                 children,
                 ScriptDescription.remote(config));
-        this.releaseStep = ScriptDescription.releaseStep(config);
+
         this.form = form;
         this.verbs = verbs;
         this.location = location;
@@ -193,7 +194,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     }
 
     @Override
-    public boolean promisesToNoticeAStop() {
+    public boolean isStandbyCheck() {
         return hasStatus(verbs);
     }
 
@@ -227,8 +228,8 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     /** A LifeKeeper script has no description, and gets its parameters in one string. It keeps that if it only declares how it stops. */
     private static Config withInfo(Path file) {
         Config config = config(file);
-        boolean isBare = (config.hasPath("releaseStep") || config.hasPath("type"))
-                && Set.of("releaseStep", "checkAfterRemove", "type", "stopSignal", "user")
+        boolean isBare = config.hasPath("type")
+                && Set.of("checkAfterRemove", "type", "stopSignal", "user")
                         .containsAll(config.root().keySet());
         return !Files.exists(file) || isBare ? config.withFallback(INFO) : config;
     }
@@ -278,17 +279,10 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         return hasReleaseStep() && !hasProgram(location, "letgo");
     }
 
-    /** An init script needs a {@code status} for it: without one, a stop that fails could never be cleared. */
+    /** Whether it registers one. The guard runs the remove of a managed kit directly, which needs no Java process. */
     public boolean hasReleaseStep() {
-        if (hasProgram(location, "letgo")) {
-            return true;
-        } else if (isDeclared()) {
-            return declaration().has(KitAction.REMOVE)
-                    && (declaration().type() == ServiceType.MANAGED || releaseStep == ReleaseStep.REMOVE);
-        }
-        return hasStatus(verbs)
-                ? releaseStep != ReleaseStep.NONE && !Platform.isWindows()
-                : releaseStep == ReleaseStep.REMOVE;
+        return hasProgram(location, "letgo")
+                || (declaration().type() == ServiceType.MANAGED && declaration().has(KitAction.REMOVE));
     }
 
     /** Registers {@code letgo}, the {@code stop} of an init script, or {@code remove}. Each runs the files of this version of the kit. */
@@ -457,7 +451,8 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         }
         if (declaration().type() == ServiceType.MANAGED && result.exitCode() == STOPPED) {
             return Health.stopped(describe(action, result));
-        } else if (NOT_RUNNING.contains(result.exitCode())) {
+        } else if (NOT_RUNNING.contains(result.exitCode())
+                || (verbs.isInitScript() && STATUS_DEAD.contains(result.exitCode()))) {
             foundNoService(ctx);
         }
         return result.succeeded() ? healthy(result) : Health.failed(describe(action, result));

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The release step of an init script, which also reaches a service that was restarted by hand. */
+/** The release step of an init script of the type {@code managed}. */
 final class InitScriptRelease {
 
     /**
@@ -21,8 +21,6 @@ final class InitScriptRelease {
             cd "${ARK_SCRIPT%/*}/" || exit
             "$ARK_SCRIPT" stop && exit 0
             code=$?
-            # its status succeeds for a stopped service too, and the guard has killed its processes
-            [ ! -e "$0.blind" ] || exit 0
             "$ARK_SCRIPT" status
             status=$?
             # 0 is running, 4 is unknown, and from 126 on the script did not run to its end

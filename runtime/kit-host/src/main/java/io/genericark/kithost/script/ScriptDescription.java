@@ -39,7 +39,6 @@ import java.util.stream.Stream;
  * needs    = [exec, network]
  * remote   = false
  * checkAfterRemove = true
- * releaseStep = remove
  * python   = system
  * synchronous = true
  * address  = false
@@ -73,7 +72,6 @@ final class ScriptDescription {
             "synchronous",
             "python",
             "checkAfterRemove",
-            "releaseStep",
             "address",
             "mount",
             "exclusiveDisk",
@@ -98,15 +96,6 @@ final class ScriptDescription {
 
     /** The flag, and its value, by which a script declares an ability that has no action. */
     private record Flag(String key, boolean value, Ability ability) {}
-
-    /** The value of the key {@code releaseStep}. */
-    enum ReleaseStep {
-        UNDECLARED,
-        /** The guard runs the kit's own remove. */
-        REMOVE,
-        /** Nothing has to end on a node that fails. */
-        NONE
-    }
 
     private ScriptDescription() {}
 
@@ -185,9 +174,6 @@ final class ScriptDescription {
                         where(config)
                                 + "concurrentInspections needs the type managed or external, because a check would take the processes of an inspection for the service; remove the key");
             }
-            if (releaseStep(config) == ReleaseStep.NONE) {
-                abilities.add(Ability.NOTHING_TO_RELEASE);
-            }
             if (config.hasPath("timeouts.release")
                     && config.getDuration("timeouts.release").isZero()) {
                 abilities.add(Ability.QUICK_RELEASE);
@@ -206,24 +192,6 @@ final class ScriptDescription {
     }
 
     /**
-     * Returns what the kit declares as its release step.
-     *
-     * @throws IllegalArgumentException when the value is unknown
-     */
-    static ReleaseStep releaseStep(Config config) {
-        if (!config.hasPath("releaseStep")) {
-            return ReleaseStep.UNDECLARED;
-        }
-        return switch (String.valueOf(config.getAnyRef("releaseStep"))) {
-            case "remove" -> ReleaseStep.REMOVE;
-            case "none" -> ReleaseStep.NONE;
-            case String other ->
-                throw new IllegalArgumentException(
-                        where(config) + "releaseStep '" + other + "' is unknown; use remove or none");
-        };
-    }
-
-    /**
      * Returns what the kit declares about its service.
      *
      * @param has whether the kit has a function or file for an action
@@ -237,10 +205,10 @@ final class ScriptDescription {
                         where(config) + key + " is for daemons; declare type = daemon, or delete it");
             }
         }
-        if (type == ServiceType.MANAGED && releaseStep(config) == ReleaseStep.NONE) {
+        if (config.hasPath("releaseStep")) {
             throw new IllegalArgumentException(
                     where(config)
-                            + "type = managed needs a release step; if nothing on the node has to end, declare type = external");
+                            + "releaseStep is gone; in place of none, declare type = external, and in place of remove, type = managed");
         } else if (type == ServiceType.DAEMON && has.test(KitAction.FOLLOW)) {
             throw new IllegalArgumentException(
                     where(config)

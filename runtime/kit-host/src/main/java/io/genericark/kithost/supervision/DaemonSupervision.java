@@ -17,7 +17,6 @@ import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +34,7 @@ import java.util.stream.Stream;
  *
  * The wait only saves the kit a loop. The core's check that follows decides whether the start has succeeded.
  */
-final class DaemonSupervision extends DeclaredSupervision {
+final class DaemonSupervision extends Supervision {
 
     /** How long the processes of a kit without a check must last. Most wrong configurations end a program sooner. */
     private static final long SETTLE_MILLIS = 1_000;
@@ -50,7 +49,7 @@ final class DaemonSupervision extends DeclaredSupervision {
     private Processes processes = Processes.SEEN;
     private volatile boolean hasBegunStop;
 
-    DaemonSupervision(DeclaredResource resource, Declaration declaration) {
+    DaemonSupervision(SupervisedResource resource, Declaration declaration) {
         super(resource, declaration);
     }
 
@@ -164,13 +163,7 @@ final class DaemonSupervision extends DeclaredSupervision {
     }
 
     private Reply askWithin(KitCalls calls, Duration longest) throws InterruptedException {
-        Duration timeout = Collections.min(List.of(longest, calls.timeForCheck()));
-        if (!declaration.has(KitAction.QUICK_CHECK)) {
-            return Reply.of(Outcome.HEALTHY, "");
-        }
-        return timeout.toMillis() > 0
-                ? calls.callWithin(KitAction.QUICK_CHECK, timeout)
-                : Reply.of(Outcome.UNKNOWN, "no time is left");
+        return declaration.has(KitAction.QUICK_CHECK) ? calls.checkWithin(longest) : Reply.of(Outcome.HEALTHY, "");
     }
 
     private Reply asDeclaredUser(KitCalls calls) {
@@ -278,7 +271,7 @@ final class DaemonSupervision extends DeclaredSupervision {
     }
 
     @Override
-    Processes processes() {
+    Processes processes(KitCalls calls) {
         return processes;
     }
 

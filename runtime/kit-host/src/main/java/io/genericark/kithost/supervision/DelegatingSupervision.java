@@ -6,10 +6,15 @@ import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.supervision.ProcessStop.Asked;
 import io.genericark.process.Boottime;
-import java.time.Duration;
+import io.genericark.process.Signals;
+import java.nio.file.Path;
+import java.util.List;
 
-/** The types {@code managed} and {@code external}, whose kits start and stop the service themselves. Their processes are only helpers. */
-final class DelegatingSupervision extends DeclaredSupervision {
+/**
+ * The kits that start and stop their service themselves: those of the types {@code managed} and {@code external}, and those without a type.
+ * Only the last may run the service by their own processes, and have a check that must earn its trust.
+ */
+final class DelegatingSupervision extends Supervision {
 
     /** How long a program that an external kit has left may take, such as one that sends a notification. */
     private static final long HELPER_MILLIS = 5_000;
@@ -17,13 +22,20 @@ final class DelegatingSupervision extends DeclaredSupervision {
     private static final long PAUSE_MILLIS = 20;
 
     private boolean hasRemoveFailed;
+    private volatile boolean isStopping;
 
-    DelegatingSupervision(DeclaredResource resource, Declaration declaration) {
+    DelegatingSupervision(SupervisedResource resource, Declaration declaration) {
         super(resource, declaration);
     }
 
     @Override
     Reply start(KitCalls calls) throws InterruptedException {
+        resource.endStop();
+        if (hasNoType()) {
+            Reply reply = new StartCheck(calls, resource).start();
+            resource.started().afterStart(calls.context().masking());
+            return reply;
+        }
         KitAction action = calls.request().action();
         Reply reply = calls.call(action);
         if (!reply.isOk() || action != KitAction.RESTORE) {
@@ -54,33 +66,60 @@ final class DelegatingSupervision extends DeclaredSupervision {
 
     @Override
     Reply stop(KitCalls calls) throws InterruptedException {
-        long since = Boottime.nanos();
-        Duration timeout = calls.context().timeLeft();
         KitAction action = calls.request().action();
         if (!declaration.has(action)) {
-            return endProcesses(calls, since, timeout, Asked.NOBODY);
+            return endProcesses(calls, Asked.NOBODY);
         }
+        isStopping = true;
+        resource.stop(declaration.stopSignal()).beforeRemove();
         Reply reply = calls.call(action);
         hasRemoveFailed = !reply.isOk();
-        return reply.isOk() ? endProcesses(calls, since, timeout, Asked.THE_KIT) : reply;
+        return reply.isOk() ? endProcesses(calls, Asked.THE_KIT) : reply;
+    }
+
+    private Reply endProcesses(KitCalls calls, Asked asked) throws InterruptedException {
+        return endProcesses(calls, Boottime.nanos(), calls.context().timeLeft(), asked);
     }
 
     /** After a remove that has failed, the guard kills what is left. So the processes first get their signal and the time to save. */
     @Override
     Reply afterLastVersion(KitCalls calls, Reply reply) throws InterruptedException {
+        if (hasRemoveFailed) {
+            resource.started().afterFailedRemove();
+        }
         if (hasRemoveFailed && reply.outcome() != Outcome.TIMED_OUT && reply.outcome() != Outcome.CANCELLED) {
-            var _ = endProcesses(calls, Boottime.nanos(), calls.context().timeLeft(), Asked.THE_KIT);
+            var _ = endProcesses(calls, Asked.THE_KIT);
         }
         return reply;
     }
 
     @Override
     Reply check(KitCalls calls) {
-        return calls.call(KitAction.QUICK_CHECK);
+        return hasNoType() && calls.request().isRegularCheck()
+                ? resource.started().during(() -> calls.call(KitAction.QUICK_CHECK))
+                : calls.call(KitAction.QUICK_CHECK);
     }
 
     @Override
-    Processes processes() {
-        return Processes.NONE;
+    Processes processes(KitCalls calls) {
+        return hasNoType()
+                ? resource.started().seen(calls.request().facts().check().ranByProcesses())
+                : Processes.NONE;
+    }
+
+    @Override
+    public void leftProcess(List<Path> outputFiles) {
+        resource.started().add(outputFiles);
+    }
+
+    @Override
+    public void signalled(long pid, Signals.Signal signal) {
+        if (isStopping && signal == Signals.Signal.TERM) {
+            resource.stop(declaration.stopSignal()).sentByTheKit(pid, signal);
+        }
+    }
+
+    private boolean hasNoType() {
+        return declaration.type() == ServiceType.UNDECLARED;
     }
 }

@@ -4,6 +4,7 @@ import io.genericark.api.ActionTimeouts;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.HostContext;
 import java.time.Duration;
 import java.util.Collections;
@@ -25,6 +26,14 @@ public interface KitCalls {
 
     /** Calls the kit on a thread of its own, with its own timeout and processes. A check gets a closed gate. */
     Reply callWithin(KitAction action, Duration timeout) throws InterruptedException;
+
+    /** Calls the check, for no longer than this or {@link #timeForCheck}. */
+    default Reply checkWithin(Duration longest) throws InterruptedException {
+        Duration timeout = Collections.min(List.of(longest, timeForCheck()));
+        return timeout.toMillis() > 0
+                ? callWithin(KitAction.QUICK_CHECK, timeout)
+                : Reply.of(Outcome.UNKNOWN, "no time is left");
+    }
 
     /** Those of the resource's policy, or outside of a cluster those of the kit. */
     default ActionTimeouts timeouts() {

@@ -5,10 +5,13 @@ import io.genericark.kithost.supervision.SignalOrder.Phase;
 import io.genericark.process.Boottime;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.Platform;
+import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * One stop of a service's processes: the signal by the {@link SignalOrder}, and SIGKILL when the time is over. If its action is cut short, the
@@ -21,10 +24,13 @@ final class ProcessStop {
     private static final Duration BY_FORCE = Duration.ofSeconds(2);
     private static final long LONGEST_PAUSE_MILLIS = 200;
 
+    /** How long a process that cannot be saving may take to end by itself. */
+    private static final long BY_ITSELF_MILLIS = 2_000;
+
     /**
      * What was not in good order, for display.
      *
-     * @param late the processes that got the signal only after half of the time
+     * @param late the processes that got the signal although their kit or their parent should have ended them
      * @param left those that could not be killed
      */
     record Result(List<String> late, List<String> killed, List<String> left) {}
@@ -32,6 +38,8 @@ final class ProcessStop {
     private final ServiceProcesses processes;
     private final Signals.Signal signal;
     private final SignalOrder order = new SignalOrder();
+    private final Set<Long> hadHandler = new HashSet<>();
+    private final Set<Long> cannotSave = new HashSet<>();
     private boolean hasBegun;
 
     ProcessStop(ServiceProcesses processes, StopSignal signal) {
@@ -43,6 +51,22 @@ final class ProcessStop {
     void wake() {
         if (!Platform.isWindows()) {
             processes.all().forEach(pid -> Signals.process(pid, Signals.Signal.CONT));
+        }
+    }
+
+    /**
+     * Notes which processes the remove may leave at work: those that handle SIGTERM, and the wrappers that go on after their child. The
+     * others, such as a forgotten {@code tail -F}, need not wait for half of the time.
+     */
+    void beforeRemove() {
+        wake();
+        List<SignalOrder.Member> members = ServiceProcesses.describe(processes.all());
+        for (var member : members) {
+            if (member.handlesSigterm()) {
+                hadHandler.add(member.pid());
+            } else if (members.stream().noneMatch(other -> other.parent() == member.pid())) {
+                cannotSave.add(member.pid());
+            }
         }
     }
 
@@ -73,10 +97,14 @@ final class ProcessStop {
         for (long waited = millisSince(sinceNanos);
                 !running.isEmpty() && waited < longest;
                 waited = millisSince(sinceNanos)) {
-            boolean isLate = waited >= whole / 2;
+            boolean isLate = waited >= whole / 2 || (waited >= BY_ITSELF_MILLIS && cannotSave.containsAll(running));
             if (Platform.isWindows() && (isLate || asked == Asked.NOBODY)) { // it has no signal that asks
                 return new Result(isLate ? ServiceProcesses.names(running) : List.of(), List.of(), kill());
             } else if (isLate || asked == Asked.NOBODY) {
+                // a process that has dropped its handler is shutting down, and the signal would end it at once
+                hadHandler.stream()
+                        .filter(pid -> !ProcessTable.catchesSigterm(pid))
+                        .forEach(order::skip);
                 Phase phase = isLate ? Phase.LATE : hasBegun ? Phase.EARLY : Phase.FIRST;
                 List<Long> due = order.next(ServiceProcesses.describe(running), phase);
                 late.addAll(ServiceProcesses.names(isLate ? due : List.of()));

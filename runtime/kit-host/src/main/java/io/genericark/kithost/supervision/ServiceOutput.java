@@ -7,20 +7,18 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The files to which the processes of a start write, for the reason of a start that fails. No file is kept open, because that would keep its
  * disk busy. A file that has been replaced is not read, because its service may have put a link to any other file there. Thread-safe.
  */
-public final class ServiceOutput {
+final class ServiceOutput {
     private static final int MOST_FILES = 8;
     private static final int LINES_OF_A_FILE = 3;
     private static final int STANDARD_OUTPUT = 1;
@@ -29,23 +27,13 @@ public final class ServiceOutput {
     /** The output files, each with what identifies it. */
     private final Map<Path, Object> files = new LinkedHashMap<>();
 
-    private final Set<Path> errorFiles = new HashSet<>();
-
     public synchronized void add(Path file) {
         identity(file).ifPresent(identity -> add(file, identity));
     }
 
     public synchronized void addOf(long pid) {
         ProcessTable.outputFile(pid, STANDARD_OUTPUT).ifPresent(this::add);
-        ProcessTable.outputFile(pid, STANDARD_ERROR).ifPresent(file -> {
-            add(file);
-            errorFiles.add(file);
-        });
-    }
-
-    /** Whether the standard error of a process has any text. */
-    public synchronized boolean hasErrors() {
-        return errorFiles.stream().anyMatch(file -> !lastLines(file).isEmpty());
+        ProcessTable.outputFile(pid, STANDARD_ERROR).ifPresent(this::add);
     }
 
     private void add(Path file, Object identity) {

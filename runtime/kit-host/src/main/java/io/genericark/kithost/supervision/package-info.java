@@ -1,7 +1,7 @@
 /**
- * What ark does for a kit that declares its type: it starts, stops and restarts a daemon, ends what a remove has left, and names a
- * declaration that the facts contradict. It learns nothing, and reads no source text. Read
- * {@link io.genericark.kithost.supervision.Supervision} first, and then {@code DaemonSupervision}. Uses the package {@code calls}.
+ * What ark does around a kit's start, stop and check: it supervises a daemon, ends what a remove has left, and names a declaration that the
+ * facts contradict. It reads no source text, and learns one fact: whether the check of a kit without a type fails for the stopped service.
+ * Read {@link io.genericark.kithost.supervision.Supervision} first, and then its two subclasses. Uses the package {@code calls}.
  */
 @org.jspecify.annotations.NullMarked
 package io.genericark.kithost.supervision;

@@ -59,12 +59,6 @@ final class TimeToSave {
 
         if (seen.watched().isEmpty()) {
             throw new NotTried("this user may not delay the service's signals (ptrace). Next: run the test as root");
-        } else if (fixture.type() == ServiceType.UNDECLARED
-                && !seen.asked().isEmpty()
-                && (removed.outcome() != Outcome.OK || !removed.leftovers().isEmpty())) {
-            // Outside of a cluster, the kit-host itself kills these processes after a few seconds.
-            throw new NotTried("remove did not wait for the end of a slow service, and left that to ark. Next: "
-                    + advice(fixture));
         }
         String early = seen.killed().stream()
                 .filter(seen.asked()::contains)

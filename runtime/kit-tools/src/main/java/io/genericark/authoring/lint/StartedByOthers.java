@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 final class StartedByOthers {
 
-    private static final Pattern RELEASE_STEP = Pattern.compile("\\b(letGo|let_go)\\b|releaseStep\\W+remove");
+    private static final Pattern RELEASE_STEP = Pattern.compile("\\b(letGo|let_go)\\b");
 
     /** Matches a command that starts a container, written as shell words or as strings in a list. */
     private static final Pattern CONTAINER =

@@ -5,7 +5,6 @@ import io.genericark.core.kit.KitTrait;
 import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.StopContract;
-import io.genericark.core.resource.StopContract.Proof;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.state.ClusterState;
@@ -46,31 +45,19 @@ record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit, bo
 
     /** The standby check of an agent or an init script is its quickCheck, which may pass for a stopped service, or start it. */
     private boolean isBlind() {
-        return tracking.check() == Tracking.Check.PROMISED && contract().proof() == Proof.NONE && !readsMountTable();
-    }
-
-    /** A node of version 0.5.0 distrusts such a check if its first start has found the disk mounted by hand. */
-    private boolean readsMountTable() {
-        return mounts && policy() != CheckAfterRemove.OFF;
+        return tracking.isKnown()
+                && (tracking.check() == Tracking.Check.PROMISED || isAgent())
+                && !mounts
+                && !contract().isCheckTrusted();
     }
 
     /** Whether an error of the standby check needs no other node for comparison. Before the first start, an init script looks like any kit. */
     boolean trustsStandbyCheck() {
-        if (tracking.isKnown()) {
-            return tracking.check() != Tracking.Check.PROMISED
-                    || contract().proof() == Proof.LOCAL
-                    || readsMountTable();
-        }
-        return isDeclared() || mounts || (isAdapter() && !isAgent());
-    }
-
-    /** The {@code status} of many init scripts always succeeds. Agents are written for the probes of Pacemaker. */
-    boolean isWorthMonitoring() {
-        return hasStandbyCheck() && (isAgent() || !tracking.isKnown() || trustsStandbyCheck());
+        return tracking.isKnown() ? !isBlind() : isDeclared() || mounts || (isAdapter() && !isAgent());
     }
 
     boolean trustsQuickCheck() {
-        return tracking.isKnown() ? contract().proof() == Proof.LOCAL : isDeclared();
+        return tracking.isKnown() ? contract().isCheckTrusted() : isDeclared();
     }
 
     /** Whether its standby check also has errors for a replica that is down or damaged, as that of DRBD has. */
@@ -80,7 +67,7 @@ record ProbeRule(Resource resource, Tracking tracking, Optional<KitInfo> kit, bo
 
     /** Whether a stopped service lets the check time out. */
     boolean isSilentWhenStopped() {
-        return contract().isSilentWhenStopped();
+        return tracking.isSilentWhenStopped();
     }
 
     private boolean isDeclared() {

@@ -75,9 +75,9 @@ final class StandbyMonitor {
                 continue;
             }
             var rule = ProbeRule.of(now, resource, outside.kits());
-            if (rule.isWorthMonitoring()) {
+            if (rule.hasStandbyCheck()) {
                 check(resource);
-            } else if (rule.hasStandbyCheck() || !rule.mayHaveStandbyCheck()) { // otherwise its kit is not loaded yet
+            } else if (!rule.mayHaveStandbyCheck()) { // otherwise its kit is not loaded yet
                 remember(resource.tag(), List.of());
             }
         }

@@ -1,7 +1,5 @@
 package io.genericark.node.execution;
 
-import io.genericark.node.execution.FormerOwnerChecks.Machines;
-import java.net.InetAddress;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.rules.candidates.KitCompatibility;
@@ -15,11 +13,13 @@ import io.genericark.node.common.NodeContext;
 import io.genericark.node.common.NodeSettings;
 import io.genericark.node.common.TimingInForce;
 import io.genericark.node.common.WarmUp;
+import io.genericark.node.execution.FormerOwnerChecks.Machines;
 import io.genericark.process.Boottime;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.Platform;
 import io.genericark.timing.DelayMeter;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -38,7 +38,7 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
         var reporter = new KitReporter(node.events()::post, system(node.settings()));
         var notices = new GuardNotices(node.clocks());
         var executor = node.open(executor(node, reporter, notices, meter));
-        
+
         executor.kitHosts().factsFrom(tag -> KitFacts.of(node.settings(), node.state(), new Tag(tag)));
         var last = new AtomicReference<>(ClusterState.EMPTY);
         node.replicatedState().onState(state -> follow(node.settings(), executor, last.getAndSet(state), state));
@@ -67,7 +67,9 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
     }
 
     private static Machines machines(NodeSettings settings) {
-        return KitFacts.ownAddresses(settings).anyMatch(InetAddress::isLoopbackAddress) ? Machines.ONE : Machines.SEVERAL;
+        return KitFacts.ownAddresses(settings).anyMatch(InetAddress::isLoopbackAddress)
+                ? Machines.ONE
+                : Machines.SEVERAL;
     }
 
     /** The operating system that this node reports. A witness runs no kits, so it reports Linux, which nodes of every version can read. */

@@ -1,16 +1,15 @@
 package io.genericark.node.execution;
 
-import io.genericark.core.state.Hierarchies;
-import io.genericark.core.placement.Phase;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
-import io.genericark.core.resource.StopContract.Proof;
+import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.core.stop.StopContracts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.Outcome;
@@ -128,7 +127,7 @@ final class FormerOwnerChecks {
         watches.values().removeIf(watch -> {
             var resource = state.resources().get(watch.remove.tag());
             return resource == null
-                    || StopContracts.of(resource, watch.tracking).proof() != Proof.LOCAL
+                    || !StopContracts.of(resource, watch.tracking).isCheckTrusted()
                     || (!(watch.passes && hasFoundACopy(state, watch)) && now - watch.sinceNanos > WATCH_FOR.toNanos());
         });
         return List.copyOf(watches.values());
@@ -139,7 +138,8 @@ final class FormerOwnerChecks {
         var members = Hierarchies.of(state, watch.remove.tag()).members();
         return (members.size() == 1 && machines == Machines.SEVERAL)
                 || (watch.hasIgnoredTheOwner
-                        && members.stream().noneMatch(tag -> state.trackingOf(tag).type() == Tracking.Type.EXTERNAL));
+                        && members.stream()
+                                .noneMatch(tag -> state.trackingOf(tag).type() == Tracking.Type.EXTERNAL));
     }
 
     private static boolean isServedElsewhere(ClusterState state, Tag tag) {
@@ -148,7 +148,8 @@ final class FormerOwnerChecks {
         return owner != null
                 && placement.phase() == Phase.PLACED
                 && Hierarchies.of(state, tag).members().stream()
-                        .allMatch(member -> state.statusOf(member, owner).state().inService());
+                        .allMatch(
+                                member -> state.statusOf(member, owner).state().inService());
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.genericark.node.execution;
 
-import io.genericark.core.resource.Tracking;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Ownership;
 import io.genericark.api.ReplicaWatcher.Replica;
@@ -18,6 +17,7 @@ import io.genericark.core.replication.Standby;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.candidates.Patience;
 import io.genericark.core.rules.scheduler.PlannedMoves;
 import io.genericark.core.state.ClusterState;
@@ -42,7 +42,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads from a state what kits are told about their resource. Pure. */
@@ -64,9 +63,8 @@ final class KitFacts {
                 new CheckFacts(
                         CheckFacts.Policy.valueOf(
                                 resource.policy().checkAfterRemove().name()),
-                        Observation.Answer.valueOf(
-                                state.trackingOf(tag).whenStopped().name()),
-                        state.trackingOf(tag).processes() == Tracking.Processes.SEEN),
+                        whenStopped(state.trackingOf(tag)),
+                        state.trackingOf(tag).runsByProcesses()),
                 lostNodes(settings, state, resource),
                 Optional.of(timeouts(resource.policy())),
                 ended(state, tag, LastOwner.Ending.STOPPED),
@@ -75,6 +73,14 @@ final class KitFacts {
                 Patience.isUntouched(state, tag),
                 service(settings.self(), state, resource),
                 ownAddresses(settings).map(InetAddress::getHostAddress).toList());
+    }
+
+    private static Observation.Answer whenStopped(Tracking tracking) {
+        return switch (tracking.whenStopped()) {
+            case FAILED -> Observation.Answer.FAILED;
+            case UNANSWERED -> Observation.Answer.UNANSWERED;
+            case NOT_ASKED, HEALTHY, UNKNOWN -> Observation.Answer.NOT_ASKED;
+        };
     }
 
     /** A service that moves because of its colocation is as forced and as urgent as the one that it follows. */

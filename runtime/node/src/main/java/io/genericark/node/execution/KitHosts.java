@@ -91,7 +91,6 @@ public final class KitHosts implements FencingAttempts.Host {
     private final RequestSender sender;
     private final KitHostRestarts restarts = new KitHostRestarts(Safeguard.ALL);
     private final List<BiConsumer<ActionOrder, FromHost.Finished>> answerListeners = new CopyOnWriteArrayList<>();
-    
 
     private KitHostState state = new Stopped("not started", false);
     private @Nullable StandbyKitHost standby;
@@ -366,7 +365,6 @@ public final class KitHosts implements FencingAttempts.Host {
         answerListeners.add(listener);
     }
 
-
     /** The kit-host's process while it starts or has a request. */
     synchronized OptionalLong busyProcess() {
         var isIdle = state instanceof Ready && pending.isIdle();
@@ -493,7 +491,7 @@ public final class KitHosts implements FencingAttempts.Host {
 
     /** The next check of this resource goes before routine ones and inspections, because one of its processes has exited. */
     synchronized void suspect(Tag tag) {
-        
+
         sender.routineChecks().suspect(tag);
         current().ifPresent(client -> client.cancelInspections(tag.value()));
     }

@@ -7,12 +7,9 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.resource.Action;
-import io.genericark.core.resource.CheckAfterRemove;
-import io.genericark.core.resource.StopContract.Proof;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.stop.StopContracts;
-import io.genericark.core.stop.undeclared.Inference;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.Outcome;
 import java.time.Duration;
@@ -24,8 +21,7 @@ import java.util.function.Function;
 
 /**
  * The resources that have left this node although their last probe could not tell whether they had stopped. Each is a warning in the status
- * until its check fails, so the check is repeated while the resource is elsewhere. A check that is not trusted and has stayed healthy is not
- * repeated, because it may start the service; its warning lasts until the check is declared, or the resource returns. Thread-safe; never blocks.
+ * until its check fails, so the check is repeated while the resource is elsewhere. Thread-safe; never blocks.
  */
 final class UnconfirmedRemoves {
     static final Duration CHECK_EVERY = Duration.ofSeconds(15);
@@ -43,45 +39,30 @@ final class UnconfirmedRemoves {
     /** Records the result of an action. The last action of a stop decides, so a probe before the remove leaves nothing. */
     void finished(ActionOrder order, FromHost.Finished answer, long now) {
         var tracking = KitActions.tracking(answer);
-        if (order.action() == Action.PROBE && isUnexpected(answer.outcome(), tracking.whenStopped())) {
+        if (order.action() == Action.PROBE && isInconclusive(answer.outcome(), tracking)) {
             entries.put(order.tag(), new Entry(order, answer.reason(), tracking, now));
-        } else if (order.action() == Action.PROBE && answer.outcome() == Outcome.HEALTHY && staysHealthy(tracking)) {
-            entries.put(order.tag(), new Entry(order, "", tracking, now));
-        } else if (order.action() == Action.REMOVE) {
-            entries.computeIfPresent(order.tag(), (_, entry) -> staysHealthy(entry.tracking()) ? entry : null);
         } else if (order.action() != Action.PREPARE_MOVE) {
             entries.remove(order.tag());
         }
     }
 
-    private static boolean staysHealthy(Tracking tracking) {
-        return Inference.hasPassedWhenStopped(tracking)
-                && !StopContracts.of(CheckAfterRemove.AUTO, tracking).isCheckDeclared();
-    }
-
-    private static boolean isUnexpected(Outcome outcome, Tracking.Answer whenStopped) {
-        return (outcome == Outcome.UNKNOWN && whenStopped != Tracking.Answer.UNKNOWN)
-                || (outcome == Outcome.UNANSWERED && whenStopped != Tracking.Answer.UNANSWERED);
+    private static boolean isInconclusive(Outcome outcome, Tracking tracking) {
+        return outcome == Outcome.UNKNOWN || (outcome == Outcome.UNANSWERED && !tracking.isSilentWhenStopped());
     }
 
     /** Returns a warning for each unconfirmed remove, and starts the checks that are due. */
     List<Diagnostic> problems(ClusterState state, NodeId self, long now) {
         entries.values().removeIf(entry -> {
             var resource = state.resources().get(entry.probe().tag());
-            if (resource == null) {
-                return true;
-            }
-            return staysHealthy(entry.tracking())
-                    ? StopContracts.of(resource, state.trackingOf(resource.tag()))
-                            .isCheckDeclared()
-                    : StopContracts.of(resource, entry.tracking()).proof() == Proof.NONE;
+            return resource == null
+                    || !StopContracts.of(resource, entry.tracking()).isCheckTrusted();
         });
         var moved = entries.values().stream()
                 .filter(entry ->
                         !self.equals(state.placementOf(entry.probe().tag()).owner()))
                 .toList();
         moved.stream()
-                .filter(entry -> !staysHealthy(entry.tracking()) && now - entry.checkedNanos() >= CHECK_EVERY.toNanos())
+                .filter(entry -> now - entry.checkedNanos() >= CHECK_EVERY.toNanos())
                 .forEach(entry -> checkAgain(entry, now));
         return moved.stream().map(entry -> diagnostic(entry, self)).toList();
     }
@@ -106,9 +87,7 @@ final class UnconfirmedRemoves {
                         "{} may still run on {}: quickCheck cannot confirm that it has stopped ({})",
                         tag,
                         self,
-                        staysHealthy(entry.tracking())
-                                ? Message.of("it stays healthy")
-                                : Message.unstructured(entry.reason())),
+                        Message.unstructured(entry.reason())),
                 Message.of(
                         "stop it if it runs; if the check cannot tell: ark resource set {} --policy check-after-remove=off",
                         tag)));

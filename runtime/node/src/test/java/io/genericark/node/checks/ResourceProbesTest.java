@@ -90,7 +90,7 @@ class ResourceProbesTest implements StrictCheckPort {
         "undeclared, UNDECLARED, NOT_ASKED, NOT_ASKED",
         "undeclared, PRESUMED_OFF, FAILED, NOT_ASKED",
         "init-script, PROMISED, FAILED, RUNNING",
-        "init-script, PROMISED, NOT_ASKED, HEALTHY",
+        "init-script, PROMISED, NOT_ASKED, NOT_ASKED",
         "init-script, PROMISED, HEALTHY, NOT_ASKED",
         "ocf:heartbeat:Filesystem, PROMISED, HEALTHY, RUNNING"
     })

@@ -3,7 +3,6 @@ package io.genericark.node.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.codec.FormatLevels;
-import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
@@ -11,6 +10,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;

@@ -117,18 +117,6 @@ class UnconfirmedRemovesTest {
     }
 
     @Test
-    void anUntrustedCheckThatStaysHealthyIsAWarningAndIsNotRepeated() {
-        finish(Action.PROBE, answer(Outcome.HEALTHY, Observation.Answer.HEALTHY));
-        finish(Action.REMOVE, answer(Outcome.OK, Observation.Answer.HEALTHY));
-
-        assertThat(problemsAt(DUE)).extracting(Diagnostic::what).containsExactly("the remove of shop is not confirmed");
-        assertThat(checks).isEmpty();
-
-        apply(new Command.SetPolicy(SHOP, Policy.DEFAULT.withCheckAfterRemove(CheckAfterRemove.OFF)));
-        assertThat(problemsAt(DUE)).isEmpty();
-    }
-
-    @Test
     void aProbeBeforeTheRemoveLeavesNoDoubt() {
         finish(Action.PROBE, answer(Outcome.UNKNOWN));
         finish(Action.REMOVE, answer(Outcome.OK));
@@ -158,7 +146,7 @@ class UnconfirmedRemovesTest {
     void theCoreKnowsEverythingThatAKitHostObserves() {
         assertThat(names(Tracking.Processes.values())).containsAll(names(Observation.Processes.values()));
         assertThat(names(Tracking.Check.values())).containsAll(names(Observation.Check.values()));
-        assertThat(names(Tracking.Answer.values())).isEqualTo(names(Observation.Answer.values()));
+        assertThat(names(Tracking.Answer.values())).containsAll(names(Observation.Answer.values()));
     }
 
     private static List<String> names(Enum<?>[] constants) {

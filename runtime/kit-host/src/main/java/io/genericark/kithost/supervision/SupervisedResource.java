@@ -1,7 +1,9 @@
 package io.genericark.kithost.supervision;
 
 import io.genericark.api.DaemonKit.StopSignal;
+import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.HostSettings;
+import io.genericark.kitclient.protocol.Observation.Answer;
 import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.HostContext;
@@ -10,21 +12,24 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** What the kit-host keeps of a resource with a declared kit between its actions. It can all be lost. For one action at a time. */
-public final class DeclaredResource {
+/** What the kit-host keeps of a resource between its actions. It can all be lost. For one action at a time. */
+public final class SupervisedResource {
     private final String tag;
     private final HostSettings settings;
     private final ServiceProcesses processes;
     private final DaemonOutput output = new DaemonOutput();
+    private StartedProcesses started;
+    private Answer whenStopped = Answer.NOT_ASKED;
     private @Nullable ProcessStop stop;
     private boolean hadReleaseSteps;
     private boolean hasDrifted;
     private boolean hasVanished;
 
-    public DeclaredResource(HostSettings settings, String tag) {
+    public SupervisedResource(HostSettings settings, String tag) {
         this.tag = tag;
         this.settings = settings;
         this.processes = ServiceProcesses.of(tag);
+        this.started = new StartedProcesses(processes);
     }
 
     /** The supervision of one action. */
@@ -62,6 +67,21 @@ public final class DeclaredResource {
 
     void beforeRestore() {
         hadReleaseSteps = false;
+        started = new StartedProcesses(processes);
+        whenStopped = Answer.NOT_ASKED;
+    }
+
+    StartedProcesses started() {
+        return started;
+    }
+
+    /** The answer before the last restore, or else the one that the cluster's log has kept. */
+    Answer whenStopped(ActionRequest request) {
+        return whenStopped == Answer.NOT_ASKED ? request.facts().check().whenStopped() : whenStopped;
+    }
+
+    void setWhenStopped(Answer answer) {
+        whenStopped = answer;
     }
 
     /** Whether it has had any since its last restore. The guard discards those that have succeeded. */
