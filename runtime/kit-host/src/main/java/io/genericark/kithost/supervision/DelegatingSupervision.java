@@ -1,5 +1,6 @@
 package io.genericark.kithost.supervision;
 
+import java.util.Set;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Observation.ServiceType;
@@ -32,9 +33,7 @@ final class DelegatingSupervision extends Supervision {
     Reply start(KitCalls calls) throws InterruptedException {
         resource.endStop();
         if (hasNoType()) {
-            Reply reply = new StartCheck(calls, resource).start();
-            resource.started().afterStart(calls.context().masking());
-            return reply;
+            return new StartCheck(calls, resource).start();
         }
         KitAction action = calls.request().action();
         Reply reply = calls.call(action);
@@ -84,7 +83,9 @@ final class DelegatingSupervision extends Supervision {
     /** After a remove that has failed, the guard kills what is left. So the processes first get their signal and the time to save. */
     @Override
     Reply afterLastVersion(KitCalls calls, Reply reply) throws InterruptedException {
-        if (hasRemoveFailed) {
+        if (hasNoType() && Set.of(KitAction.RESTORE, KitAction.RECOVER).contains(calls.request().action())) {
+            resource.started().afterStart(calls.context().masking());
+        } else if (hasRemoveFailed) {
             resource.started().afterFailedRemove();
         }
         if (hasRemoveFailed && reply.outcome() != Outcome.TIMED_OUT && reply.outcome() != Outcome.CANCELLED) {

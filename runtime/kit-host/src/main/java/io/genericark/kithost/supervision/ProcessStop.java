@@ -56,11 +56,11 @@ final class ProcessStop {
 
     /**
      * Notes which processes the remove may leave at work: those that handle SIGTERM, and the wrappers that go on after their child. The
-     * others, such as a forgotten {@code tail -F}, need not wait for half of the time.
+     * others, such as a forgotten {@code tail -F}, need not wait for half of the time. Windows does not tell them apart.
      */
     void beforeRemove() {
         wake();
-        List<SignalOrder.Member> members = ServiceProcesses.describe(processes.all());
+        List<SignalOrder.Member> members = Platform.isWindows() ? List.of() : ServiceProcesses.describe(processes.all());
         for (var member : members) {
             if (member.handlesSigterm()) {
                 hadHandler.add(member.pid());

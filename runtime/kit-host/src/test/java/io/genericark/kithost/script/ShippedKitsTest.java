@@ -66,7 +66,7 @@ class ShippedKitsTest {
         assertThat(abilities.keySet())
                 .filteredOn(kit -> Observation.ServiceType.declaredBy(abilities.getOrDefault(kit, Set.of()))
                         == Observation.ServiceType.UNDECLARED)
-                .containsExactlyInAnyOrder("lifekeeper-sample", "vsphere");
+                .containsExactly("vsphere"); // it only fences
         assertThat(abilities.get("filesystem")).contains(Ability.MOUNT, Ability.LINUX_ONLY);
         assertThat(abilities.get("drbd")).contains(Ability.EXCLUSIVE_DISK, Ability.LINUX_ONLY);
         assertThat(List.of("postgresql", "mariadb", "redis", "nginx", "haproxy", "nfs-server", "samba"))

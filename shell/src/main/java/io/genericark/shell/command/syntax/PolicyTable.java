@@ -76,8 +76,7 @@ public final class PolicyTable {
                             Policy::withRemoveTimeoutMillis,
                             """
             How long the kit may take to stop the resource gracefully.
-            After that, the node stops the resource by force, and a [daemon](../kits/types.md) gets SIGKILL. Processes that the `remove` of a
-            [kit without a type](../kits/undeclared.md#processes-that-outlast-a-remove) has left may get half as much again."""),
+            After that, the node stops the resource by force, and a [daemon](../kits/types.md) gets SIGKILL. So does any process that `remove` has left."""),
                     new Row<>(
                             "check-after-remove",
                             PolicyType.oneOf(CheckAfterRemove.class),
@@ -86,7 +85,7 @@ public final class PolicyTable {
                             """
             Whether `quickCheck` confirms that the resource has stopped.
 
-            - `auto`: the kit's `checkAfterRemove` decides. If the kit has none, the check counts once it has noticed a stop.
+            - `auto`: the kit's `checkAfterRemove` decides. If the kit has none, the check counts if the kit is a `daemon` or `managed`, or once it has failed before a start.
             - `on`: the resource has not stopped while its check says healthy, so no other node starts it.
             - `off`: the check is never called for a stopped service. Use it if the check stays healthy, as for a route, or
               if the check starts the service.
