@@ -167,6 +167,22 @@ class ForcedStopTest {
     }
 
     @Test
+    void anInitScriptIsStoppedByItsCopyAlthoughItWasDeleted() throws IOException {
+        files.executable(".", "init", """
+                case $1 in
+                  start) touch %1$s ;;
+                  stop) rm %1$s ;;
+                  status) test -e %1$s ;;
+                esac""".formatted(running("init")));
+        start("init", Map.of());
+        Files.delete(directory.resolve("scripts/init"));
+
+        assertThat(releaseAll()).isEmpty();
+
+        assertThat(running("init")).doesNotExist();
+    }
+
+    @Test
     void aCheckThatHasLostItsAddressDoesNotExcuseAFailedRemove() throws IOException {
         shellKit("container", "", "touch up vip", "test -e vip && rm up", "test -e vip && test -e up");
         start("container", Map.of());

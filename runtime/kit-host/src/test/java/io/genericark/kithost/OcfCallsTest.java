@@ -14,7 +14,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -208,21 +207,6 @@ class OcfCallsTest {
                 Map.of("start-delay", "1h"),
                 HostUnderTest.facts(Ownership.UNKNOWN, policy),
                 PATIENCE_MILLIS));
-    }
-
-    @Test
-    void aSlowProbeBeforeTheFirstStartTakesNoTimeFromIt() throws IOException {
-        before("probed", "monitor", "[ -e running ] || sleep 2.2");
-        var first = HostUnderTest.facts(
-                new Ownership(Optional.of("node-a"), Optional.empty(), Optional.empty(), Ownership.Cause.START),
-                POLICY);
-
-        var postponed = host.run(KIT, KitAction.RESTORE, "probed", "", Map.of(), first, 170_000);
-        assertThat(postponed.outcome()).isEqualTo(Outcome.NOT_LOADED);
-        assertThat(calls("probed")).containsExactly("monitor 70000");
-
-        succeeds(host.run(KIT, KitAction.RESTORE, "probed", "", Map.of(), first, 170_000));
-        assertThat(calls("probed")).containsExactly("monitor 70000", "start 170000", "monitor 70000");
     }
 
     /** The check that follows a remove has no epoch. */

@@ -66,6 +66,7 @@ class SingleExecutableTest {
         directory = temporary;
         for (String name : List.of("garbled", "deleted", "mistyped", "truncated", "kept", "inherited")) {
             install(name, INIT);
+            new ScriptFiles(directory).file(name + ".conf", "type = managed\nverbs = [start, stop, status]\n");
         }
         install("daemon", DAEMON);
         install("functions", FUNCTIONS);

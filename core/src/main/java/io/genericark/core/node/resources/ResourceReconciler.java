@@ -390,7 +390,7 @@ public final class ResourceReconciler {
                 new Command.Report(step.self, step.incarnation, epoch, tag, state, note, silent, tracking, serving));
     }
 
-    private static Tracking reportedTracking(NodeStep step,  LocalResource local) {
+    private static Tracking reportedTracking(NodeStep step, LocalResource local) {
         if (!local.isIn()) {
             return Tracking.UNKNOWN;
         }

@@ -1,6 +1,5 @@
 package io.genericark.kithost.supervision;
 
-import java.util.Set;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Observation.ServiceType;
@@ -10,6 +9,7 @@ import io.genericark.process.Boottime;
 import io.genericark.process.Signals;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The kits that start and stop their service themselves: those of the types {@code managed} and {@code external}, and those without a type.
@@ -83,7 +83,9 @@ final class DelegatingSupervision extends Supervision {
     /** After a remove that has failed, the guard kills what is left. So the processes first get their signal and the time to save. */
     @Override
     Reply afterLastVersion(KitCalls calls, Reply reply) throws InterruptedException {
-        if (hasNoType() && Set.of(KitAction.RESTORE, KitAction.RECOVER).contains(calls.request().action())) {
+        if (hasNoType()
+                && Set.of(KitAction.RESTORE, KitAction.RECOVER)
+                        .contains(calls.request().action())) {
             resource.started().afterStart(calls.context().masking());
         } else if (hasRemoveFailed) {
             resource.started().afterFailedRemove();

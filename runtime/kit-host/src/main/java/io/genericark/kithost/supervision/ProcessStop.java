@@ -60,7 +60,8 @@ final class ProcessStop {
      */
     void beforeRemove() {
         wake();
-        List<SignalOrder.Member> members = Platform.isWindows() ? List.of() : ServiceProcesses.describe(processes.all());
+        List<SignalOrder.Member> members =
+                Platform.isWindows() ? List.of() : ServiceProcesses.describe(processes.all());
         for (var member : members) {
             if (member.handlesSigterm()) {
                 hadHandler.add(member.pid());

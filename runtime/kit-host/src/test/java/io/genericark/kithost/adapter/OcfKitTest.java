@@ -103,6 +103,7 @@ class OcfKitTest {
         assertThat(force.problem("yess")).isPresent();
         assertThat(kit.abilities())
                 .containsExactlyInAnyOrder(
+                        Ability.MANAGED,
                         Ability.QUICK_CHECK,
                         Ability.RECOVER,
                         Ability.DEEP_CHECK,
