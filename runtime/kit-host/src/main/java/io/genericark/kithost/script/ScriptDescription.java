@@ -107,6 +107,10 @@ final class ScriptDescription {
      * @throws IllegalArgumentException when it is invalid; the message has the line and the accepted values
      */
     static KitDescriptor read(String name, Config config, String... moreKeys) {
+        if (config.hasPath("releaseStep")) {
+            throw new IllegalArgumentException(where(config)
+                    + "releaseStep is gone; in place of none, declare type = external, and in place of remove, type = managed");
+        }
         try {
             onlyKnown(config, Stream.concat(KEYS.stream(), Stream.of(moreKeys)).collect(Collectors.toSet()));
             if (config.hasPath("name") && !config.getString("name").equals(name)) {
@@ -205,11 +209,7 @@ final class ScriptDescription {
                         where(config) + key + " is for daemons; declare type = daemon, or delete it");
             }
         }
-        if (config.hasPath("releaseStep")) {
-            throw new IllegalArgumentException(
-                    where(config)
-                            + "releaseStep is gone; in place of none, declare type = external, and in place of remove, type = managed");
-        } else if (type == ServiceType.DAEMON && has.test(KitAction.FOLLOW)) {
+        if (type == ServiceType.DAEMON && has.test(KitAction.FOLLOW)) {
             throw new IllegalArgumentException(
                     where(config)
                             + "ark would stop the standby of a daemon before its restore; a kit that replicates needs type = managed");
