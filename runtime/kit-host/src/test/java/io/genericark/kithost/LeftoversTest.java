@@ -188,7 +188,7 @@ class LeftoversTest {
                 open("up", "w")
                 time.sleep(600)
             finally:
-                time.sleep(%d)
+                time.sleep(3)
                 open("saved", "w")'
             """;
 
@@ -201,7 +201,7 @@ class LeftoversTest {
     void aWorkerSavesWhateverItsRemoveDoes(String remove, long timeoutMillis, Outcome outcome) {
         requireProgram("python3", "python3");
 
-        var removed = removeInACluster("./server", remove, WORKER.formatted(3), timeoutMillis);
+        var removed = removeInACluster("./server", remove, WORKER, timeoutMillis);
 
         assertThat(directory.resolve("scripts/shop/saved")).exists();
         assertThat(removed.outcome()).isEqualTo(outcome);

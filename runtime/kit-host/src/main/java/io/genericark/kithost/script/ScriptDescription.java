@@ -108,8 +108,9 @@ final class ScriptDescription {
      */
     static KitDescriptor read(String name, Config config, String... moreKeys) {
         if (config.hasPath("releaseStep")) {
-            throw new IllegalArgumentException(where(config)
-                    + "releaseStep is gone; in place of none, declare type = external, and in place of remove, type = managed");
+            throw new IllegalArgumentException(
+                    where(config)
+                            + "releaseStep is gone; in place of none, declare type = external, and in place of remove, type = managed");
         }
         try {
             onlyKnown(config, Stream.concat(KEYS.stream(), Stream.of(moreKeys)).collect(Collectors.toSet()));
