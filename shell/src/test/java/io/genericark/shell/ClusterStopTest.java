@@ -14,15 +14,18 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The stop of the cluster, a standby and a maintenance each end only by their own command. {@link WholeClusterTest} has the earlier stop. */
+/** The stop of the cluster, a standby and a maintenance each end only by their own command.  */
 @Tag("ci")
 class ClusterStopTest extends WithWebService {
-    private void finishUpgrade() {
+
+    @BeforeEach
+    void finishUpgrade() {
         cluster.submit(new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>()));
     }
 
@@ -40,7 +43,6 @@ class ClusterStopTest extends WithWebService {
 
     @Test
     void nothingStartsUntilTheClusterIsStarted() throws IOException {
-        finishUpgrade();
         var export =
                 Files.writeString(dir.resolve("export"), ark("cluster export").out());
         ok("cluster stop --yes");
@@ -68,7 +70,6 @@ class ClusterStopTest extends WithWebService {
 
     @Test
     void aDrainOutlastsAStopAndAStart() {
-        finishUpgrade();
 
         ok("node drain node-a --yes", "cluster stop --yes", "cluster start", "cluster start");
 
@@ -78,7 +79,6 @@ class ClusterStopTest extends WithWebService {
 
     @Test
     void aStartKeepsServicesOffTheNodesThatItExcepts() {
-        finishUpgrade();
 
         ok("cluster stop --yes", "cluster start --except node-a");
 
@@ -87,9 +87,8 @@ class ClusterStopTest extends WithWebService {
 
     @ParameterizedTest
     @ValueSource(strings = {"cluster start", "cluster stop --yes;cluster start"})
-    void theStopOfAnEarlierVersionEndsAfterTheUpgrade(String lines) {
-        ok("cluster stop --yes");
-        finishUpgrade();
+    void aStartAlsoEndsTheDrainOfAllNodes(String lines) {
+        ok("node drain node-b --force --yes", "node drain node-a --force --yes");
 
         ok(lines.split(";", -1));
 
@@ -97,12 +96,8 @@ class ClusterStopTest extends WithWebService {
         assertThat(List.of(mode(A), mode(B))).containsOnly(NodeMode.ONLINE);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theEndOfOneModeLeavesTheOther(boolean isUpgraded) {
-        if (isUpgraded) {
-            finishUpgrade();
-        }
+    @Test
+    void theEndOfOneModeLeavesTheOther() {
 
         ok("node maintenance node-a on", "node resume node-a");
         assertThat(mode(A)).isEqualTo(NodeMode.MAINTENANCE);
@@ -117,7 +112,6 @@ class ClusterStopTest extends WithWebService {
 
     @Test
     void aMaintenanceGoesOnAfterADrain() {
-        finishUpgrade();
 
         ok("node maintenance node-a on", "node drain node-a --yes", "node resume node-a");
 

@@ -51,9 +51,6 @@ class ConfigCommandTest extends WithWebService {
                         "\"file\":\"" + file(),
                         "\"settings\":{\"ark\":{",
                         "\"python\":\"auto\"");
-
-        cluster.configuration = "ArkConfig[cluster=Cluster[name=demo]]";
-        assertThat(ark("config show -o json").out()).contains("\"settings\":{}");
     }
 
     @Test

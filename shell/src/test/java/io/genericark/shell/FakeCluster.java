@@ -116,7 +116,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     final Map<Tag, String> running = new ConcurrentHashMap<>();
 
     /** What the answering node was started with. */
-    volatile String configurationFile = "";
+    volatile String configurationFile = "/etc/ark/ark.conf";
 
     /** What a push would replace. */
     volatile AdminReply.KitEdited edited = AdminReply.KitEdited.nowhere();

@@ -138,12 +138,6 @@ class TimingWithStoreTest {
     }
 
     @Test
-    void aNodeOfAnEarlierVersionKeepsAStoreThatItCouldNotTakeBack() {
-        cluster.version = "0.5.0";
-        assertRefused("wan", "runs version 0.5.0");
-    }
-
-    @Test
     void theTimingWaitsForAChangeOfTheStore() {
         assertThat(ark("store remove --yes").code()).isZero();
         step();

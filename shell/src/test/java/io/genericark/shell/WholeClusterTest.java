@@ -4,12 +4,14 @@ import static io.genericark.shell.FakeCluster.A;
 import static io.genericark.shell.FakeCluster.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.session.Exit;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +27,7 @@ class WholeClusterTest extends WithWebService {
 
     @BeforeEach
     void moreServices() {
+        cluster.submit(new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>()));
         assertThat(ark("resource create db --kit web.sh port=1 --extend node-b:1,node-a:2 --policy failover=ask")
                         .code())
                 .isZero();
@@ -58,57 +61,15 @@ class WholeClusterTest extends WithWebService {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void anInterruptedStopMovesNothingAndIsFinishedByRepeatingIt(int made) {
-        var epoch = cluster.state().epoch();
-        cluster.acceptOnly(made);
-
-        assertThat(ark("cluster stop --yes").err()).contains(made + " of 3 changes were made", "repeat the command");
-        cluster.work();
-        cluster.acceptOnly(Integer.MAX_VALUE);
-        assertThat(ark("cluster stop --yes").code()).isZero();
-
-        assertThat(owners()).isEqualTo("null null null");
-        assertThat(cluster.state().epoch()).isEqualTo(epoch);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void anInterruptedStopIsUndoneByAStart(int made) {
-        cluster.acceptOnly(made);
-        assertThat(ark("cluster stop --yes").code()).isNotZero();
-        cluster.acceptOnly(Integer.MAX_VALUE);
-
-        assertThat(ark("cluster start").code()).isZero();
-
-        assertThat(owners()).isEqualTo("node-a node-b null");
-        assertThat(cluster.state().nodes().values()).allMatch(node -> node.mode() == NodeMode.ONLINE);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3})
-    void anInterruptedStartIsFinishedByTheCommandsThatItNames(int made) {
+    @ValueSource(ints = {0, 1})
+    void anInterruptedStartIsFinishedByTheCommandThatItNames(int made) {
         assertThat(ark("cluster stop --yes").code()).isZero();
         cluster.acceptOnly(made);
 
-        var said = ark("cluster start").err().strip();
+        var said = ark("cluster start --except node-a").err().strip();
         cluster.acceptOnly(Integer.MAX_VALUE);
-        assertThat(said).contains(made + " of 4 changes were made");
-        for (var command : said.substring(said.lastIndexOf("Next: ark ") + "Next: ark ".length())
-                .split("; ark ", -1)) {
-            assertThat(ark(command).code()).as(command).isZero();
-        }
-
-        assertThat(owners()).isEqualTo("node-a node-b null");
-    }
-
-    @Test
-    void aDrainedNodeCanStayInStandby() {
-        assertThat(ark("node drain node-a --yes").code()).isZero();
-
-        assertThat(ark("cluster stop --yes").err()).contains("ark cluster start --except node-a");
+        assertThat(said).contains(made + " of 2 changes were made").endsWith("Next: ark cluster start --except node-a");
         assertThat(ark("cluster start --except node-a").code()).isZero();
-
         assertThat(owners()).isEqualTo("node-b node-b null");
     }
 

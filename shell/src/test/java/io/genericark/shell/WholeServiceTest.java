@@ -104,13 +104,6 @@ class WholeServiceTest extends WithWebService {
     }
 
     @Test
-    void duringAnUpgradeAStopGoesOnWithoutItsReason() {
-        assertThat(ok("resource stop db --yes --reason ticket-7").err())
-                .contains("only ark history audit shows the reason");
-        assertThat(wanted()).doesNotContain("db");
-    }
-
-    @Test
     void aLongReasonIsRefused() {
         cluster.submit(new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>()));
 

@@ -29,7 +29,6 @@ import io.genericark.core.resource.ResourceState;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Drain;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.Fence;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.HealthVerdict;
@@ -78,7 +77,7 @@ public sealed interface Command {
      */
     record Form(String cluster, Timing timing, SortedMap<NodeId, NodeRole> members, long epoch, int formatLevel)
             implements Command {
-        /** The first formation, by nodes of any version. */
+        /** A formation at the first format level, whose rules refuse least. A node forms no cluster so. */
         public Form(String cluster, Timing timing, SortedMap<NodeId, NodeRole> members) {
             this(cluster, timing, members, 0, ClusterState.FIRST_FORMAT_LEVEL);
         }
@@ -464,8 +463,7 @@ public sealed interface Command {
         /** The command that cancels a drill in this state. A drill that is already ending then ends at once. */
         public static CancelDrill of(ClusterState state, long id) {
             var run = state.drills().running();
-            return new CancelDrill(
-                    id, run != null && state.has(Feature.DRILLS_GIVE_BACK) ? run.verdict() : DrillResult.PASSED);
+            return new CancelDrill(id, run != null ? run.verdict() : DrillResult.PASSED);
         }
     }
 

@@ -13,13 +13,11 @@ public final class Settings {
 
     private Settings() {}
 
-    /** The command on the condition that what it replaces is still as in this state; the command itself if it needs no condition, or can have none. */
+    /** The command on the condition that what it replaces is still as in this state; the command itself if it needs no condition. */
     public static Command basedOn(ClusterState state, Command command) {
-        return !state.has(Feature.COMPARE_AND_SET)
-                ? command
-                : present(state, command)
-                        .<Command>map(seen -> new Command.CompareAndSet(seen, command))
-                        .orElse(command);
+        return present(state, command)
+                .<Command>map(seen -> new Command.CompareAndSet(seen, command))
+                .orElse(command);
     }
 
     /** The entries of the log that make these changes: a single one, unless the cluster still has nodes that could not read it. */

@@ -20,7 +20,6 @@ import io.genericark.core.rules.scheduler.Drains;
 import io.genericark.core.rules.scheduler.Handovers;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import java.util.ArrayList;
@@ -155,8 +154,7 @@ public final class HealthProblems {
         if (id == null
                 || placement.phase() != Phase.PLACED
                 || placement.move() != null
-                || state.node(id).mode() != NodeMode.STANDBY
-                || !state.has(Feature.SAFE_DRAINS)) {
+                || state.node(id).mode() != NodeMode.STANDBY) {
             return Optional.empty();
         }
         var what = Message.of(MessageId.STAYS_ON_DRAINED_NODE, name, id);

@@ -17,7 +17,6 @@ import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.rules.data.Elections;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
@@ -36,8 +35,7 @@ public final class OutageAdvice {
         var name = hierarchy.name();
         if (FailoverQuestions.isOpen(state, hierarchy)) {
             return FailoverQuestions.next(hierarchy);
-        } else if (ServiceProblems.isClusterStopped(state)
-                && (state.isStopped() || !state.has(Feature.EXPLICIT_MODES))) {
+        } else if (state.isStopped()) {
             return Advice.of(Remedies.startCluster());
         }
         var withdrawn = withdrawn(state, hierarchy).map(Remedies::endMode);

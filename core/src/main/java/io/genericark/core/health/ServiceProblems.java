@@ -22,7 +22,6 @@ import io.genericark.core.rules.candidates.FailoverQuestions;
 import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.rules.candidates.Patience;
 import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;
@@ -256,8 +255,7 @@ public final class ServiceProblems {
     }
 
     /**
-     * Whether an operator has stopped the cluster. Before {@link Feature#EXPLICIT_MODES}, {@code ark cluster stop} puts every node into
-     * standby.
+     * Whether an operator has stopped the cluster. Stored data may have an older form of that stop, in which every node is drained.
      */
     public static boolean isClusterStopped(ClusterState state) {
         return state.isStopped() || isAllStandby(state);

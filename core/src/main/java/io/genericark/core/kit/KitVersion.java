@@ -6,7 +6,7 @@ package io.genericark.core.kit;
  * @param version what the kit reports as its version
  * @param hash SHA-256 of its files in hexadecimal; empty when it is not known
  * @param ownHash for a kit in JavaScript or Python, the hash of only the files that it consists of; empty for other kits. Its {@code hash}
- *     covers all helpers of its language, because nodes up to version 0.6.0 report nothing else
+ *     covers all helpers of its language, and is all that an old state or backup knows of it
  */
 public record KitVersion(String version, String hash, String ownHash) {
     private static final int SHOWN = 4;

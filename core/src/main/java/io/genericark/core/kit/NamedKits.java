@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What ark knew about kits by their names until format level 9. <b>Frozen: a new kit declares its {@link KitTrait}s.</b>
  *
- * <p>Nodes of earlier versions apply the log by these names. They also serve where there is no declaration to read: in a user's copy of an
- * earlier version's kit, in an OCF agent, and for a kit that the package for Windows leaves out.
+ * <p>The replay of a stored log decides by these names. They also serve where there is no declaration to read: in a user's copy of an
+ * old shipped kit, in an OCF agent, and for a kit that the package for Windows leaves out.
  */
 public final class NamedKits {
     private static final Map<String, Set<KitTrait>> TRAITS = Map.of(
@@ -34,9 +34,7 @@ public final class NamedKits {
         }
         return switch (family) {
             case "ip-address", "ec2-routetable", "cross-region-tgw" ->
-                Message.of(
-                        "kit {} is missing: on Windows it comes with ark 0.4.0 or later. Next: ark kit list on that node, and upgrade it if the kit stays missing",
-                        kit);
+                Message.of("kit {} is missing, although it comes with ark. Next: ark kit list on that node", kit);
             case "private-ip" ->
                 Message.of(
                         "kit {} is not supported on Windows. Next: lead clients to the node with ec2-routetable, route53, elastic-ip or nlb-health",

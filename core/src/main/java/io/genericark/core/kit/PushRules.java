@@ -12,10 +12,10 @@ public final class PushRules {
     /** The most bytes that the files of one kit may have; in Base64 that is below the largest command of the log. */
     public static final int LARGEST_KIT = 188 * 1024;
 
-    /** The most bytes that the files of one kit may have on nodes of 0.5.0. */
+    /** The most bytes that the files of one kit may have in the replay of a log at format level 8. */
     public static final int PREVIOUS_LARGEST_KIT = 160 * 1024;
 
-    /** The most bytes that the files of one kit may have on nodes of 0.4.0 and earlier. */
+    /** The most bytes that the files of one kit may have in the replay of an older log. */
     public static final int EARLIER_LARGEST_KIT = 128 * 1024;
 
     /** The most bytes that all pushed kits may have together: every snapshot contains them, and every node has them in memory. */

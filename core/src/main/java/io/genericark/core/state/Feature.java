@@ -14,9 +14,6 @@ package io.genericark.core.state;
 public enum Feature {
     // For the replay of stored logs
 
-    /** A command that replaces several settings names the values that it has seen. */
-    COMPARE_AND_SET(6),
-
     /** A circle of colocations binds both sides, and a dependency cannot close one. */
     COLOCATION_CIRCLES(6),
 

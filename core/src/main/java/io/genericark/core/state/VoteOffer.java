@@ -23,7 +23,7 @@ public record VoteOffer(Cause cause, Stage stage) {
         REQUESTED,
         /** The vote names the other node, but no process of it yet. */
         YIELDED,
-        /** The same, and the last holder has released everything. Version 0.6.0 reads no offer here, and waits as for a yielded vote. */
+        /** The same, and the last holder has released everything.  */
         RELEASED
     }
 

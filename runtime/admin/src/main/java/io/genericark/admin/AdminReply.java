@@ -243,7 +243,7 @@ public sealed interface AdminReply {
         }
     }
 
-    /** @param file what the node was started with; empty from an earlier version */
+    /** @param file what the node was started with */
     record Configured(String timing, String configuration, String file) implements AdminReply {}
 
     record PluginList(List<Plugin> plugins) implements AdminReply {

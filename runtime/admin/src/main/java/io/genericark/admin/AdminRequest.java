@@ -256,7 +256,7 @@ public sealed interface AdminRequest {
             NodeId node,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String reason) implements AdminRequest, Reasoned {}
 
-    /** A request that may say why it is made, for the audit. An empty reason is not sent, because earlier versions refuse the field. */
+    /** A request that may say why it is made, for the audit. An empty reason is not sent. */
     interface Reasoned {
         String reason();
     }
@@ -281,7 +281,7 @@ public sealed interface AdminRequest {
      */
     record ChangePlugin(PluginChange change, String subject) implements AdminRequest {}
 
-    /** A plugin change with options. It is a request of its own, because earlier versions do not know the options. */
+    /** A plugin change with options. It is a request of its own, as a node of 0.7.0 expects. */
     record ChangePluginWith(ChangePlugin change, PluginOptions options) implements AdminRequest {}
 
     /**

@@ -15,7 +15,7 @@ import java.util.zip.CRC32;
  *
  * @param settings a checksum of the destinations, which are the same on every node
  * @param delivered by destination
- * @param incidents a word for each one that is open. Before 0.5.0, a node ignores the whole text if there is any
+ * @param incidents a word for each one that is open
  */
 public record SharedProgress(String settings, SortedMap<String, DeliveryProgress> delivered, List<String> incidents) {
     private static final String INCIDENT = "@";

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Which other nodes the consensus of this peer reaches, and which ones they reach. Thread-safe; a question blocks for as long as a
  * message between peers may take.
  *
- * <p>Questions and answers are words behind a zero byte, with which no other query begins. An earlier version answers with something else.
+ * <p>Questions and answers are words behind a zero byte, with which no other query begins.
  */
 public final class PeerLinks {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
@@ -94,7 +94,7 @@ public final class PeerLinks {
         return ask(peer, TAKE_OVER, others).filter((MARK + YES)::equals).isPresent();
     }
 
-    /** The wall clock of a peer; empty if it does not answer, or runs an earlier version. */
+    /** The wall clock of a peer; empty if it does not answer. */
     public Optional<Long> wallMillis(PeerId peer) {
         return ask(peer, TIME, List.of())
                 .filter(answer -> answer.matches(MARK + "\\d{1,18}"))

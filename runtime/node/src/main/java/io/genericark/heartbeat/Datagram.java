@@ -53,8 +53,7 @@ public sealed interface Datagram {
      * @param formation whose log it is
      * @param diskStuckMillis for how long a write to its state disk has been waiting
      * @param logStuckMillis for how long it has applied nothing although there is something to apply
-     * @param isServing whether its log is stuck, but its services work. Before 0.6.0, a node reads this as {@code hasLeader}, which means
-     *     nothing to it for a stalled node
+     * @param isServing whether its log is stuck, but its services work
      */
     record Progress(
             String from,
@@ -155,11 +154,11 @@ public sealed interface Datagram {
         }
 
         /**
-         * Whether the sender gets no hellos from the receiver. A node that reports its format level adds its version in words exactly
+         * Whether the sender gets no hellos from the receiver. A node adds its version in words exactly
          * while it does get them.
          */
         public boolean missesReceiver() {
-            return build.formatLevel() > 0 && build.version().isEmpty();
+            return build.version().isEmpty();
         }
 
         /** Whether a node with this state directory may join the sender's log. */
@@ -171,10 +170,8 @@ public sealed interface Datagram {
     /**
      * A version of ark.
      *
-     * @param formatLevel the newest format of the log that it reads; 0 in versions that do not report it
-     * @param version for people; empty when it is not sent: earlier versions refuse a hello that contains it
+     * @param formatLevel the newest format of the log that it reads
+     * @param version for people; empty while the sender does not hear the receiver
      */
-    record Build(int formatLevel, String version) {
-        public static final Build UNREPORTED = new Build(0, "");
-    }
+    record Build(int formatLevel, String version) {}
 }

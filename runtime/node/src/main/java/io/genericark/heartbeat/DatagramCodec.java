@@ -51,8 +51,6 @@ final class DatagramCodec {
 
     private static final int MAGIC = 0x41524b48; // "ARKH"
     private static final byte VERSION = 2;
-    private static final byte OLDER_VERSION = 1;
-    private static final int OLDER_HEARTBEAT_BYTES = 3 * Long.BYTES + 1;
     private static final byte HEARTBEAT = 1;
     private static final byte ACK = 2;
     private static final byte NACK = 3;
@@ -131,8 +129,7 @@ final class DatagramCodec {
         if (body.getInt() != MAGIC) {
             return new Dropped(DropCause.NOT_ARK);
         }
-        byte version = body.get();
-        if (version != VERSION && version != OLDER_VERSION) {
+        if (body.get() != VERSION) {
             return new Dropped(DropCause.OTHER_VERSION);
         }
         byte type = body.get();
@@ -142,27 +139,9 @@ final class DatagramCodec {
         if (!isGenuine(in)) {
             return new Dropped(DropCause.BAD_MAC);
         }
-        if (version == OLDER_VERSION) {
-            return older(type, body);
-        }
+
         boolean sameKeys = body.getLong() == fingerprint;
         return fields(type, body, sameKeys);
-    }
-
-    /**
-     * Reads enough to name a node that runs an older version. Its heartbeat does not name its receiver's incarnation,
-     * so it is not acknowledged.
-     */
-    private DecodeResult older(byte type, ByteBuffer body) {
-        String from = name(body);
-        String to = name(body);
-        if (from == null || !self.equals(to) || type != HEARTBEAT || body.remaining() != OLDER_HEARTBEAT_BYTES) {
-            return new Dropped(DropCause.OTHER_VERSION);
-        }
-        long incarnation = body.getLong();
-        long round = body.getLong();
-        body.get();
-        return new Accepted(new Heartbeat(from, incarnation, round, Hearing.HEARS_YOU_NOT, body.getLong()));
     }
 
     private DecodeResult fields(byte type, ByteBuffer body, boolean sameKeys) {

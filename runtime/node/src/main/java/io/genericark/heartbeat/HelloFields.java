@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a hello, in bytes. The highest byte of its number is the format level of the sender: earlier versions only compare numbers.
+ * The fields of a hello, in bytes. The highest byte of its number is the format level of the sender.
  * After them come the version in words and the news (length 2 + UTF-8); both may be missing, and what follows them is ignored.
  */
 final class HelloFields {

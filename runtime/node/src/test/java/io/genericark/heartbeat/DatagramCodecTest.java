@@ -16,7 +16,6 @@ import io.genericark.heartbeat.DecodeResult.Dropped;
 import io.genericark.keys.ClusterKey;
 import io.genericark.keys.ClusterKeys;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -114,22 +113,6 @@ class DatagramCodecTest {
         assertThat(receiver.decode(ahead.encode("node-b", HEARTBEAT))).isEqualTo(new Accepted(HEARTBEAT, true));
     }
 
-    /** The first release sends a heartbeat without a fingerprint, and without the receiver's incarnation. */
-    @Test
-    void aHeartbeatOfTheFirstReleaseIsHeardSoThatItsSenderCanBeNamed() {
-        ByteBuffer current = nodeA.encode("node-b", HEARTBEAT);
-        ByteBuffer body = ByteBuffer.allocate(200);
-        body.put(current.slice(0, 14)).put(4, (byte) 1);
-        body.put((byte) 6).put("node-a".getBytes(StandardCharsets.UTF_8));
-        body.put((byte) 6).put("node-b".getBytes(StandardCharsets.UTF_8));
-        body.putLong(7).putLong(42).put((byte) 1).putLong(99);
-        Mac mac = KEY.newMac();
-        mac.update(body.array(), 0, body.position());
-        ByteBuffer released = body.put(mac.doFinal()).flip();
-        assertThat(nodeB.decode(released))
-                .isEqualTo(new Accepted(new Heartbeat("node-a", 7, 42, Hearing.HEARS_YOU_NOT, 99)));
-    }
-
     @Test
     void theLongestNamesFitAndLongerOnesAreRefused() {
         String longest = "n".repeat(DatagramCodec.MAX_NAME_BYTES);
@@ -152,19 +135,11 @@ class DatagramCodecTest {
         assertThatThrownBy(() -> codec.encode(longest + "n", hello)).isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** Earlier versions accept exactly this length, and compare the numbers of greetings. */
     @Test
-    void aGreetingWithoutTheVersionInWordsDiffersOnlyInItsNumberFromThoseOfEarlierVersions() {
-        ByteBuffer earlier = nodeA.encode("node-b", running(Build.UNREPORTED));
-        ByteBuffer current = nodeA.encode("node-b", running(new Build(5, "")));
-        assertThat(current.remaining()).isEqualTo(earlier.remaining());
-        int number = 22 + 2 * (1 + "node-a".length()) + Long.BYTES;
-        assertThat(current.getLong(number)).isEqualTo(5L << 56 | 1);
-        assertThat(earlier.getLong(number)).isEqualTo(1);
-        int after = number + Long.BYTES;
-        int length = earlier.remaining() - 32 - after;
-        assertThat(current.slice(after, length)).isEqualTo(earlier.slice(after, length));
-        assertThat(nodeB.decode(current)).isEqualTo(new Accepted(running(new Build(5, ""))));
+    void aGreetingHasTheFormatLevelInTheHighestByteOfItsNumber() {
+        ByteBuffer bytes = nodeA.encode("node-b", running(new Build(10, "")));
+        assertThat(bytes.getLong(22 + 2 * (1 + "node-a".length()) + Long.BYTES)).isEqualTo(10L << 56 | 1);
+        assertThat(nodeB.decode(bytes)).isEqualTo(new Accepted(running(new Build(10, ""))));
     }
 
     private static Hello running(Build build) {

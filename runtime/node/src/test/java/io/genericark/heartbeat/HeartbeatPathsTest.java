@@ -3,6 +3,7 @@ package io.genericark.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.genericark.codec.FormatLevels;
 import io.genericark.heartbeat.Datagram.Ack;
 import io.genericark.heartbeat.Datagram.Hearing;
 import io.genericark.heartbeat.Datagram.Heartbeat;
@@ -191,7 +192,7 @@ class HeartbeatPathsTest {
     }
 
     private static Hello hello(String from, Standing standing) {
-        return hello(from, standing, 1, Hello.NONE, Datagram.Build.UNREPORTED);
+        return hello(from, standing, 1, Hello.NONE, new Datagram.Build(FormatLevels.NEWEST, ""));
     }
 
     private static Hello hello(String from, Standing standing, long number, UUID log, Datagram.Build build) {
@@ -207,7 +208,7 @@ class HeartbeatPathsTest {
         b.send("node-a", hello("node-b", Standing.WITH_LEADER, 1, log, build));
         a.news().publish("sent 4713");
 
-        a.send("node-b", hello("node-a", Standing.WITH_LEADER, 1, log, Datagram.Build.UNREPORTED));
+        a.send("node-b", hello("node-a", Standing.WITH_LEADER, 1, log, new Datagram.Build(FormatLevels.NEWEST, "")));
         next(heardByB);
         assertThat(b.news().ofPeers()).isEmpty();
         a.send("node-b", hello("node-a", Standing.WITH_LEADER, 2, log, build));

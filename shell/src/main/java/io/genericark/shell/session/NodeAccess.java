@@ -272,7 +272,7 @@ public final class NodeAccess {
 
     /** Returns when the change is in effect. */
     public AdminReply.PluginChanged changePlugin(AdminRequest.ChangePlugin change, AdminRequest.PluginOptions options) {
-        // without options, a node that still runs an earlier version understands it
+
         return ask(
                 options.equals(AdminRequest.PluginOptions.NONE)
                         ? change
@@ -319,16 +319,9 @@ public final class NodeAccess {
         return ask(install, AdminReply.Submitted.class);
     }
 
-    /** Asks which edited files a push would replace. A node of version 0.2.0 does not know this request, and finds nothing. */
+    /** Asks which edited files a push would replace.  */
     public AdminReply.KitEdited review(AdminRequest.ReviewPush review) {
-        try {
-            var reply = transport.ask(review);
-            return reply instanceof AdminReply.Failed failed && failed.failure() == AdminReply.Failure.BAD_REQUEST
-                    ? AdminReply.KitEdited.nowhere()
-                    : expect(AdminReply.KitEdited.class, checked(review, reply));
-        } catch (IOException e) {
-            throw unreachable(e);
-        }
+        return ask(review, AdminReply.KitEdited.class);
     }
 
     public AdminReply.KitRan run(AdminRequest.RunKit run) {
@@ -377,12 +370,7 @@ public final class NodeAccess {
     private static AdminReply checked(AdminRequest request, AdminReply answer) {
         if (answer instanceof AdminReply.Failed(AdminReply.Failure failure, Message text)) {
             throw switch (failure) {
-                case BAD_REQUEST ->
-                    request instanceof AdminRequest.Reasoned given
-                                    && !given.reason().isEmpty()
-                            ? Exit.FAILED.failure(
-                                    "the node rejected the request, and seems to run an earlier version of ark, which takes no reason. Nothing was done. Next: repeat the command without --reason")
-                            : Exit.FAILED.failure("the node rejected the request: {}. Nothing was done.", text);
+                case BAD_REQUEST -> Exit.FAILED.failure("the node rejected the request: {}. Nothing was done.", text);
                 case NO_QUORUM ->
                     Exit.REFUSED.failure(
                             "NO QUORUM, so nothing was done: {}. Next: ark cluster quorum, ark node list", text);

@@ -42,7 +42,7 @@ public final class UnprotectedStop {
 
     /** True while this node is stopping and may still leave its services running. */
     public static boolean isPending(NodeStep step) {
-        return isIntended(step) && isAnythingHere(step) && !(isOverdue(step) && isStuck(step));
+        return isIntended(step) && isAnythingHere(step);
     }
 
     /** True while this node is stopping in maintenance, on a system that can leave services running, and the log does not know that yet. */
@@ -72,14 +72,6 @@ public final class UnprotectedStop {
     static boolean isOverdue(NodeStep step) {
         var since = step.unprotected.sinceNanos();
         return since != Lease.NONE && step.now - since >= PATIENCE_NANOS;
-    }
-
-    /** Whether a blocked release keeps the log from leaving anything running, as it does until an upgrade from 0.2.0 is finished. */
-    private static boolean isStuck(NodeStep step) {
-        return step.cluster.placements().values().stream()
-                .anyMatch(p -> p.isOwnedBy(step.self, step.incarnation)
-                        && !UnprotectedServices.canBeLeft(p, step.cluster)
-                        && !p.release().blocked().isEmpty());
     }
 
     private static boolean isAnythingHere(NodeStep step) {

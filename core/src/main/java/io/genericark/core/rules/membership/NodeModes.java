@@ -83,7 +83,7 @@ public final class NodeModes {
     }
 
     /** Why the end of the other mode has not put this node online. */
-    public static Message stays(ClusterNode node) {
+    private static Message stays(ClusterNode node) {
         return Message.of(
                 node.mode() == NodeMode.STANDBY ? MessageId.NODE_STAYS_DRAINED : MessageId.NODE_STAYS_IN_MAINTENANCE,
                 node.id(),

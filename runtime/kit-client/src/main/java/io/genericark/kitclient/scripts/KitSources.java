@@ -80,7 +80,7 @@ public final class KitSources {
         });
     }
 
-    /** The kit's file and all helpers in its language, which is what a kit consisted of up to version 0.6.0. */
+    /** The kit's file and all helpers in its language, whether it uses them or not. */
     public SortedSet<Path> withAllHelpers(Predicate<String> isHelper) throws IOException {
         SortedSet<Path> files = new TreeSet<>(Set.of(kit));
         if (isInLanguage(kit)) {

@@ -50,8 +50,8 @@ final class ScriptLoader {
     }
 
     /**
-     * Returns the version of an entry. For a file of functions, the hash covers all helpers in the same language, because nodes up to version
-     * 0.6.0 compare that; later ones compare its own files.
+     * Returns the version of an entry. For a file of functions, the hash covers all helpers in the same language, so that an edit of any of
+     * them reloads it, and because old backups and stored states know a kit only by that. Nodes compare its own files.
      *
      * @param copy the copy of the scripts directory
      * @param isHelper whether a file directly below the directory is known not to be a kit

@@ -51,12 +51,9 @@ final class PeerRequests {
         } catch (IOException e) {
             return new AdminReply.Failed(
                     Failure.UNAVAILABLE, Message.of("{} does not answer: {}", node, Message.of(e)));
-        } catch (IllegalArgumentException | JacksonException older) {
+        } catch (IllegalArgumentException | JacksonException unreadable) {
             return new AdminReply.Failed(
-                    Failure.UNAVAILABLE,
-                    Message.of(
-                            "{} runs an earlier version of ark, which does not pass this on. Next: upgrade it, or look at its log there",
-                            node));
+                    Failure.UNAVAILABLE, Message.of("{} does not answer: {}", node, Message.of(unreadable)));
         }
     }
 

@@ -54,9 +54,6 @@ public final class AlertMonitor {
 
     private static final int FAILURES_TOLERATED = 3;
 
-    /** Below this format level, a node may run a version that cannot read progress with incidents. */
-    private static final int INCIDENTS_SHARED_LEVEL = 8;
-
     private static final int MOST_SHARED = 16;
 
     private final Self self;
@@ -334,9 +331,7 @@ public final class AlertMonitor {
 
     /** The incidents to share with the peers. They are shuffled each time, because only the first ones fit into a heartbeat. */
     private List<String> sharedIncidents(Moment moment) {
-        if (moment.state().formatLevel() < INCIDENTS_SHARED_LEVEL) {
-            return List.of();
-        }
+
         var shared = new ArrayList<>(incidents.shared());
         Collections.shuffle(shared, new SplittableRandom(moment.now()));
         return shared.stream()
@@ -367,7 +362,7 @@ public final class AlertMonitor {
                         .isPresent();
     }
 
-    /** Whether a peer can send alerts. One of an earlier version cannot, and neither can one without alerts.conf or whose sender has failed. */
+    /** Whether a peer can send alerts. One without alerts.conf cannot, and neither can one whose sender has failed. */
     private boolean canSend(ClusterNode node) {
         var told = news.ofPeers().get(node.id().value());
         return told != null

@@ -20,7 +20,7 @@ interface DiffPort {
     /** Runs the kit's {@code comparedFiles}, and blocks as long as that does. */
     KitFiles askKit(Resource resource) throws InterruptedException;
 
-    /** Blocks for a short time. A node that is down, or of an earlier version, gives a failure. */
+    /** Blocks for a short time. A node that is down gives a failure. */
     AdminReply ask(AdminRequest.ToNode request);
 
     /** The answer of a kit. */

@@ -32,7 +32,7 @@ public record PushContents(ScriptsDirectory scripts, FromHost.Ready ready) {
     public enum Helpers {
         /** Those that it consists of. */
         OWN,
-        /** Also all others in its language, which nodes up to version 0.6.0 count as part of it. */
+        /** Also all others in its language, as in a backup. */
         ALL
     }
 

@@ -92,12 +92,11 @@ final class HelloSender {
     }
 
     /**
-     * This node's build for a hello. It includes the version text only for a peer that reports its own;
+     * This node's build for a hello. It includes the version text only for a peer that was heard;
      * {@link Hello#missesReceiver} relies on that.
      */
     private static Build build(@Nullable Hello peer) {
-        var isRead = peer != null && peer.build().formatLevel() > 0;
-        return new Build(FormatLevels.NEWEST, isRead ? VERSION : "");
+        return new Build(FormatLevels.NEWEST, peer != null ? VERSION : "");
     }
 
     /** Whether a peer is known not to be a member of the cluster. False without a leader, because this node's state may be outdated. */
@@ -111,7 +110,7 @@ final class HelloSender {
     private Welcome welcome(@Nullable Formation formation, Hello peer) {
         if (formation == null
                 || peer.standing() != Standing.EMPTY
-                || PeerVersions.formatLevel(peer) < replicatedState.state().formatLevel()) {
+                || peer.build().formatLevel() < replicatedState.state().formatLevel()) {
             return Welcome.NONE;
         }
         if (mayFound(formation, peer)) {

@@ -15,8 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * never changes its version.
  */
 public final class PeerVersions {
-    /** Stands for a version that does not report itself. */
-    private static final String OLDER = "older";
 
     private final Map<NodeId, Hello> newest = new ConcurrentHashMap<>();
 
@@ -24,29 +22,26 @@ public final class PeerVersions {
         newest.merge(new NodeId(hello.from()), hello, (last, next) -> PeerHellos.isOlder(next, last) ? last : next);
     }
 
-    /** The newest format level that the sender of this hello reads. */
-    static int formatLevel(Hello hello) {
-        return Math.max(FormatLevels.OLDEST, hello.build().formatLevel());
-    }
-
     /** The newest format level that the current incarnation of a node reads; empty when it was not heard. */
     OptionalInt formatLevel(ClusterNode node) {
         var heard = newest.get(node.id());
         return heard == null || heard.incarnation() != node.incarnation()
                 ? OptionalInt.empty()
-                : OptionalInt.of(formatLevel(heard));
+                : OptionalInt.of(heard.build().formatLevel());
     }
 
     /** The newest format level that a node read when it was last heard; empty when it was not heard. */
     OptionalInt lastFormatLevel(NodeId node) {
         var heard = newest.get(node);
-        return heard == null ? OptionalInt.empty() : OptionalInt.of(formatLevel(heard));
+        return heard == null
+                ? OptionalInt.empty()
+                : OptionalInt.of(heard.build().formatLevel());
     }
 
     /** Whether the last that was heard of a node came from a version that does not read this format level. */
     boolean isOutdated(NodeId node, int formatLevel) {
         var heard = newest.get(node);
-        return heard != null && formatLevel(heard) < formatLevel;
+        return heard != null && heard.build().formatLevel() < formatLevel;
     }
 
     /** The newest format level that all of these peers read. One that was not heard is taken to run the oldest version that can be a peer. */
@@ -59,9 +54,6 @@ public final class PeerVersions {
     /** A peer's version as text; empty when it is not known. */
     public String text(NodeId peer) {
         var heard = newest.get(peer);
-        if (heard == null) {
-            return "";
-        }
-        return heard.build().formatLevel() == 0 ? OLDER : heard.build().version();
+        return heard == null ? "" : heard.build().version();
     }
 }

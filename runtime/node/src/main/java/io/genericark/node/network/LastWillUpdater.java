@@ -1,7 +1,5 @@
 package io.genericark.node.network;
 
-import io.genericark.codec.FormatLevels;
-import io.genericark.core.command.Command;
 import io.genericark.core.state.ClusterState;
 import io.genericark.guard.LastWill;
 import io.genericark.heartbeat.Datagram;
@@ -16,7 +14,7 @@ import java.util.function.Supplier;
 /**
  * Keeps the guard's {@link LastWill} in line with this node's incarnation, the addresses of its peers and the cluster key. Thread-safe.
  *
- * <p>There is none while this node is no member, and none before a rolling upgrade is finished: earlier versions do not read it.
+ * <p>There is none while this node is no member.
  */
 record LastWillUpdater(
         NodeSettings settings,
@@ -31,9 +29,9 @@ record LastWillUpdater(
     synchronized void update() {
         var now = state.get();
         var own = incarnation.getAsLong();
-        var isRead = FormatLevels.of(new Command.ReportDeath(settings.self(), own)) <= now.formatLevel();
+
         executor.leaveWill(
-                isRead && now.isCurrent(settings.self(), own)
+                now.isCurrent(settings.self(), own)
                         ? new LastWill(
                                 settings.longestCall().toMillis(),
                                 callsFile,

@@ -40,7 +40,7 @@ import org.slf4j.event.Level;
 class NodeLogsTest {
     private static final NodeId A = new NodeId("node-a");
     private static final NodeId B = new NodeId("node-b");
-    private static final NodeId OLD = new NodeId("node-c");
+    private static final NodeId GARBLED = new NodeId("node-c");
     private static final NodeId DEAD = new NodeId("node-d");
     private static final long NOON = 1_800_000_000_000L;
 
@@ -54,7 +54,7 @@ class NodeLogsTest {
     @BeforeEach
     void start() {
         var members = new TreeMap<>(
-                Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER, OLD, NodeRole.VOTER, DEAD, NodeRole.WITNESS));
+                Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER, GARBLED, NodeRole.VOTER, DEAD, NodeRole.WITNESS));
         var state = ClusterMachine.apply(
                         ClusterState.EMPTY,
                         1,
@@ -90,8 +90,8 @@ class NodeLogsTest {
         if (node.equals(B)) {
             return b.answer(question);
         }
-        if (node.equals(OLD)) {
-            return "4711".getBytes(StandardCharsets.UTF_8); // the last applied index
+        if (node.equals(GARBLED)) {
+            return "4711".getBytes(StandardCharsets.UTF_8);
         }
         throw new IOException("Connection refused");
     }
@@ -119,10 +119,10 @@ class NodeLogsTest {
                 .hasToString(new AdminReply.Failed(
                                 Failure.UNAVAILABLE, Message.of("node-d does not answer: Connection refused"))
                         .toString());
-        assertThat(a.ask(logs(OLD, Level.TRACE, "")))
+        assertThat(a.ask(logs(GARBLED, Level.TRACE, "")))
                 .isInstanceOfSatisfying(
                         AdminReply.Failed.class,
-                        failed -> assertThat(failed.text()).startsWith("node-c runs an earlier version of ark"));
+                        failed -> assertThat(failed.text()).startsWith("node-c does not answer: "));
         assertThat(a.ask(logs(new NodeId("node-x"), Level.TRACE, "")))
                 .isInstanceOfSatisfying(
                         AdminReply.Failed.class,

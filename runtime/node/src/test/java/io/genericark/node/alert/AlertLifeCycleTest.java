@@ -243,18 +243,6 @@ class AlertLifeCycleTest {
     }
 
     @Test
-    void belowFormatLevel8ANodeTellsOnlyWhatEarlierVersionsRead() throws IOException {
-        var mixed = new AlertingNodes(Files.createDirectory(directory.resolve("mixed")), 7);
-        mixed.log.failEverywhere();
-        mixed.ticks(15);
-
-        assertThat(mixed.told.values())
-                .hasSize(3)
-                .allMatch(text -> text.matches("[0-9a-f]+( [a-z]+=\\d+(\\+\\d+-[0-9a-f]+)*){2}"));
-        assertThat(mixed.got("mail")).hasSize(1);
-    }
-
-    @Test
     void anIncidentEndsInAnotherLogAfterARecovery() throws IOException {
         log.failEverywhere();
         nodes.ticks(3);

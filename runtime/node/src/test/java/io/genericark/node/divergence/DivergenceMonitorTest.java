@@ -2,6 +2,7 @@ package io.genericark.node.divergence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
@@ -76,7 +77,7 @@ class DivergenceMonitorTest {
                     Welcome.NONE,
                     Hello.NONE,
                     0,
-                    Build.UNREPORTED);
+                    new Build(FormatLevels.NEWEST, ""));
             monitor.summaryBefore(hello).ifPresent(summary -> peer.monitor.hear(summary, 0));
             peer.monitor.hear(hello, 0);
         }

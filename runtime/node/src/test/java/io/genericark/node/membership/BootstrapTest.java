@@ -2,6 +2,7 @@ package io.genericark.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
@@ -132,7 +133,7 @@ class BootstrapTest {
                 Welcome.AS_FOUNDER,
                 NONCE,
                 0,
-                Build.UNREPORTED);
+                new Build(FormatLevels.NEWEST, ""));
         assertThat(entrance(b, empty(C, 30))).contains(new Entrance(formation, Entry.FOUNDER));
     }
 
@@ -214,10 +215,20 @@ class BootstrapTest {
                 Welcome.NONE,
                 Hello.NONE,
                 0,
-                Build.UNREPORTED);
+                new Build(FormatLevels.NEWEST, ""));
     }
 
     private static Hello holding(NodeId from, Standing standing, Welcome welcome, UUID welcomed) {
-        return new Hello(from.value(), 1, 1, new UUID(0, 99), standing, LOG, welcome, welcomed, 0, Build.UNREPORTED);
+        return new Hello(
+                from.value(),
+                1,
+                1,
+                new UUID(0, 99),
+                standing,
+                LOG,
+                welcome,
+                welcomed,
+                0,
+                new Build(FormatLevels.NEWEST, ""));
     }
 }

@@ -3,6 +3,7 @@ package io.genericark.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.NodeReport.Quorum;
+import io.genericark.codec.FormatLevels;
 import io.genericark.consensus.ConsensusView;
 import io.genericark.consensus.RaftRole;
 import io.genericark.heartbeat.Datagram.Build;
@@ -56,6 +57,15 @@ class ClusterRecoveryTest {
 
     private static Hello ofB(Standing standing) {
         return new Hello(
-                B.value(), 1, 1, Hello.NONE, standing, Hello.NONE, Welcome.NONE, Hello.NONE, 0, Build.UNREPORTED);
+                B.value(),
+                1,
+                1,
+                Hello.NONE,
+                standing,
+                Hello.NONE,
+                Welcome.NONE,
+                Hello.NONE,
+                0,
+                new Build(FormatLevels.NEWEST, ""));
     }
 }

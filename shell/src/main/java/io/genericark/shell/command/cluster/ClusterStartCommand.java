@@ -13,13 +13,11 @@ import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.dryrun.ClusterStop;
 import io.genericark.shell.view.ClusterSnapshot;
-import io.genericark.shell.view.Names;
 import io.genericark.shell.view.Progress;
 import io.genericark.text.WrittenCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,8 +49,8 @@ final class ClusterStartCommand extends Subcommand implements Callable<Integer> 
         Plans.requireQuorum(snapshot);
         except.forEach(node -> Lookup.node(snapshot, node));
         var state = snapshot.state();
-        var start = ClusterStop.start(state, except, snapshot.nowMillis());
-        if (start.commands().isEmpty()) {
+        var commands = ClusterStop.start(state, except);
+        if (commands.isEmpty()) {
             return submitter()
                     .unchanged(
                             "the cluster is not stopped. To start a resource that was stopped: ark resource start TAG");
@@ -62,28 +60,18 @@ final class ClusterStartCommand extends Subcommand implements Callable<Integer> 
                         && node.presence() != MembershipState.JOINED
                         && !except.contains(node.id()))
                 .forEach(node -> printErr("warning: {} does not run, so no service starts there", node.id()));
-        var rest = rest(start.held());
-        if (!start.held().isEmpty()) {
-            // said beforehand, because a command that is killed says nothing
-            printErr(
-                    "note: held back until all nodes are online: {}. If this command is interrupted: {}",
-                    Names.of(start.held()),
-                    rest);
-        }
+
         var services = ClusterStop.services(state, Hierarchies.all(state));
-        return submitter().all(start.commands(), Message.dynamic(rest), wait, now -> started(now, services));
+        return submitter().all(commands, Message.dynamic(again()), wait, now -> started(now, services));
     }
 
-    private String rest(List<Tag> held) {
+    private String again() {
         var again = new WrittenCommand("ark", "cluster", "start");
         except.forEach(node -> again.option("--except", node.value()));
         if (force) {
             again.word("--force");
         }
-        return again
-                + held.stream()
-                        .map(tag -> "; " + new WrittenCommand("ark", "resource", "start", tag.value()))
-                        .collect(Collectors.joining());
+        return again.toString();
     }
 
     private static Progress started(ClusterSnapshot snapshot, List<Tag> services) {

@@ -5,10 +5,7 @@ import io.genericark.core.health.ReleaseProblems;
 import io.genericark.core.health.ServiceProblems;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.core.state.NodeMode;
-import io.genericark.core.state.NodeRole;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.PlanOptions;
 import io.genericark.shell.command.common.Plans;
@@ -20,7 +17,6 @@ import io.genericark.shell.render.Folding;
 import io.genericark.shell.render.PlanText;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
-import io.genericark.shell.view.Names;
 import io.genericark.shell.view.Progress;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -58,18 +54,8 @@ final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
         if (!yes && !stops.isEmpty()) {
             printErr(PlanText.of(stops, Folding.of(snapshot.state()), page()).stripTrailing());
             plans().ask("Stop all services?");
-            commands = ClusterStop.stop(snapshot().state()); // owners may have changed meanwhile
         }
-        var drained = snapshot.state().nodes().values().stream()
-                .filter(node -> node.role() == NodeRole.VOTER && node.mode() == NodeMode.STANDBY)
-                .map(node -> node.id().value())
-                .toList();
-        if (!drained.isEmpty() && !commands.isEmpty() && !snapshot.state().has(Feature.EXPLICIT_MODES)) {
-            printErr(
-                    "note: drained already: {}. To keep that when you start again: ark cluster start --except {}",
-                    Names.of(drained),
-                    String.join(",", drained));
-        }
+
         return CommandSubmitter.afterReview(ark())
                 .all(
                         commands,

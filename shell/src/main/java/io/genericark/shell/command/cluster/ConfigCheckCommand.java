@@ -106,8 +106,8 @@ final class ConfigCheckCommand extends Subcommand implements Callable<Integer> {
             return Set.of();
         }
         var differences = ConfigKeys.parse(config.text()).differences(running);
-        if (!running.isKnown() || differences.contains("ark.node.name")) {
-            printErr("note: not compared with the running node, which has another name or an earlier version");
+        if (differences.contains("ark.node.name")) {
+            printErr("note: not compared with the running node, which has another name");
             return Set.of();
         }
         return differences;

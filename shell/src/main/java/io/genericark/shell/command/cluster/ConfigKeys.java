@@ -10,13 +10,9 @@ import java.util.TreeSet;
 
 /** The keys of a node's configuration, as the node prints them. Pure. */
 record ConfigKeys(Config keys) {
-    /** Parses a node's effective configuration. The text of a node of 0.2.0 is not HOCON, and gives no keys. */
+    /** Parses a node's effective configuration.  */
     static ConfigKeys parse(String text) {
-        return new ConfigKeys(text.startsWith("ark.") ? ConfigFactory.parseString(text) : ConfigFactory.empty());
-    }
-
-    boolean isKnown() {
-        return !keys.isEmpty();
+        return new ConfigKeys(ConfigFactory.parseString(text));
     }
 
     Map<String, Object> nested() {

@@ -1,6 +1,5 @@
 package io.genericark.shell.command.cluster;
 
-import io.genericark.build.Version;
 import io.genericark.config.TimingBudget;
 import io.genericark.core.Message;
 import io.genericark.core.Timing;
@@ -30,8 +29,6 @@ import java.util.Optional;
  * without a store at worst.
  */
 final class TimingWithStore {
-    /** From this format level on, every node runs a version that takes a removed store back. */
-    private static final int TAKES_BACK_ITS_STORE = 10;
 
     private final Ark ark;
     private final CommandSubmitter submitter;
@@ -110,16 +107,7 @@ final class TimingWithStore {
             throw Exit.REFUSED.failure(
                     "with a store, this command must wait, because it adds the store again at the end. Nothing was changed. Next: leave out --no-wait");
         }
-        var report = snapshot.report();
-        if (snapshot.state().formatLevel() < TAKES_BACK_ITS_STORE
-                && !report.version().equals(Version.TEXT)) {
-            throw Exit.REFUSED.failure(
-                    "{} runs version {}, but this program is {}, so the store might not come back. Nothing was changed."
-                            + " Next: repeat the command when both have the same version",
-                    report.node(),
-                    report.version(),
-                    Version.TEXT);
-        }
+
         Plans.requirePossible(snapshot, List.of(new RemoveStore(store.id()), new ChooseStore("next", store.place())));
         for (var node : snapshot.state().nodes().keySet()) {
             if (snapshot.peer(node).filter(peer -> peer.pathsUp() == 0).isPresent()) {

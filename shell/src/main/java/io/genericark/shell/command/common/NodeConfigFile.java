@@ -1,6 +1,5 @@
 package io.genericark.shell.command.common;
 
-import io.genericark.core.Message;
 import io.genericark.process.Platform;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -19,18 +18,13 @@ public final class NodeConfigFile {
             return given;
         }
         try {
-            var file = ark.node().configuration().file();
-            return file.isEmpty() ? usual(ark, Message.of("it runs an earlier version")) : Path.of(file);
+            return Path.of(ark.node().configuration().file());
         } catch (CommandFailure e) {
             if (e.exit() == Exit.INTERRUPTED) {
                 throw e;
             }
-            return usual(ark, e.message());
+            ark.printErr("note: reading {}, because the node did not name its file: {}", USUAL, e.message());
+            return USUAL;
         }
-    }
-
-    private static Path usual(Ark ark, Message why) {
-        ark.printErr("note: reading {}, because the node did not name its file: {}", USUAL, why);
-        return USUAL;
     }
 }

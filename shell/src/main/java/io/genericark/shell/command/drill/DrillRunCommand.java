@@ -12,7 +12,6 @@ import io.genericark.core.drill.DrillRun;
 import io.genericark.core.health.DrillProblems;
 import io.genericark.core.machine.DrillChecks;
 import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;
@@ -165,8 +164,7 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
         var state = snapshot.state();
         var members = Hierarchies.of(state, plan.tag()).members();
         state.policies().switchovers().forEach((moved, due) -> {
-            var aborts = members.contains(moved) || !state.has(Feature.DRILLS_GIVE_BACK);
-            if (aborts && due.waits() && due.atMillis() >= from && due.atMillis() <= until) {
+            if (members.contains(moved) && due.waits() && due.atMillis() >= from && due.atMillis() <= until) {
                 throw Exit.REFUSED.failure(
                         "{} will move to {} at {}, which would abort the drill. Next: choose another time, or: ark switchover {} --cancel",
                         moved,

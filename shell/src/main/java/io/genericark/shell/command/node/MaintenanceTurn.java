@@ -9,7 +9,6 @@ import io.genericark.core.command.Command.EndMode;
 import io.genericark.core.command.Command.SetMode;
 import io.genericark.core.rules.services.UnprotectedServices;
 import io.genericark.core.state.ClusterNode;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.Ark;
@@ -59,11 +58,6 @@ final class MaintenanceTurn {
         while (true) {
             var snapshot = await(this::missing);
             var before = Lookup.node(snapshot, node);
-            if (before.mode() == NodeMode.STANDBY && !snapshot.state().has(Feature.MAINTENANCE_WHILE_DRAINED)) {
-                await(this::notEmpty);
-                return submitter.unchanged(
-                        node + " is drained and has no services to keep. Next, there: systemctl stop ark");
-            }
             preparation.moveWhatNeedsArk(snapshot, timeLeft());
             try {
                 return submitter.service(new SetMode(node, NodeMode.MAINTENANCE), timeLeft(), this::isFirst);
@@ -108,21 +102,10 @@ final class MaintenanceTurn {
                                 node));
     }
 
-    /** A reason to wait while the node still owns services: until an upgrade is finished, a drained node cannot leave them running. */
-    private Optional<Later> notEmpty(ClusterSnapshot snapshot) {
-        var progress = Progress.empty(snapshot, node);
-        return progress instanceof Progress.Done
-                ? Optional.empty()
-                : Optional.of(new Later(progress.message(), "ark status"));
-    }
-
     private void withdraw(ClusterNode before) {
         var snapshot = ark.node().snapshot();
         if (!before.hasMaintenance() && Lookup.node(snapshot, node).hasMaintenance()) {
-            submitter.quietly(
-                    snapshot.state().has(Feature.EXPLICIT_MODES)
-                            ? new EndMode(node, NodeMode.MAINTENANCE)
-                            : new SetMode(node, before.mode()));
+            submitter.quietly(new EndMode(node, NodeMode.MAINTENANCE));
         }
     }
 

@@ -7,8 +7,6 @@ import io.genericark.core.command.Command.ConfirmReleased;
 import io.genericark.core.command.Command.EndMode;
 import io.genericark.core.command.Command.SetMode;
 import io.genericark.core.machine.ReleaseConfirmations;
-import io.genericark.core.rules.membership.NodeModes;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
@@ -22,14 +20,12 @@ import io.genericark.shell.command.syntax.OnOff;
 import io.genericark.shell.render.NodeText;
 import io.genericark.shell.render.StatusText;
 import io.genericark.shell.session.Exit;
-import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Names;
 import io.genericark.shell.view.NodeRow;
 import io.genericark.shell.view.StatusView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -85,24 +81,7 @@ public final class NodeCommand extends Subcommand {
 
     /** Ends one mode of the node, and leaves the other as it is. */
     static int end(Ark ark, NodeId node, NodeMode mode) throws InterruptedException {
-        var snapshot = ark.node().bareSnapshot();
-        var submitter = new CommandSubmitter(ark);
-        var command = ending(snapshot, node, mode);
-        return command.isPresent()
-                ? submitter.applied(command.get())
-                : submitter.unchanged(
-                        NodeModes.stays(Lookup.node(snapshot, node)).text());
-    }
-
-    private static Optional<io.genericark.core.command.Command> ending(
-            ClusterSnapshot snapshot, NodeId node, NodeMode mode) {
-        if (snapshot.state().has(Feature.EXPLICIT_MODES)) {
-            return Optional.of(new EndMode(node, mode));
-        }
-        var known = Lookup.node(snapshot, node);
-        return known.mode() == mode || known.mode() == NodeMode.ONLINE || !snapshot.hasQuorum()
-                ? Optional.of(new SetMode(node, NodeMode.ONLINE))
-                : Optional.empty();
+        return new CommandSubmitter(ark).applied(new EndMode(node, mode));
     }
 
     @Command(
@@ -147,7 +126,7 @@ public final class NodeCommand extends Subcommand {
         var snapshot = snapshot();
         var commands = new ArrayList<io.genericark.core.command.Command>();
         if (onOff == OnOff.OFF) {
-            ending(snapshot, node, NodeMode.MAINTENANCE).ifPresent(commands::add);
+            commands.add(new EndMode(node, NodeMode.MAINTENANCE));
         } else {
             if (prepares) {
                 commands.addAll(new RestartPreparation(ark(), node).moves(snapshot.state()));

@@ -7,7 +7,6 @@ import io.genericark.core.health.HealthProblems;
 import io.genericark.core.health.Problem;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Drain;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.Lookup;
@@ -56,8 +55,7 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var snapshot = snapshot();
-        var isForced = force && snapshot.state().has(Feature.SAFE_DRAINS); // before, every drain is
-        var command = new SetMode(node, NodeMode.STANDBY, isForced ? Drain.FORCED : Drain.SAFE);
+        var command = new SetMode(node, NodeMode.STANDBY, force ? Drain.FORCED : Drain.SAFE);
         return force ? empty(snapshot, command) : drain(snapshot, command);
     }
 

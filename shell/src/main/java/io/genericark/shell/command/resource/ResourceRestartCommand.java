@@ -49,7 +49,7 @@ final class ResourceRestartCommand extends Subcommand implements Callable<Intege
             }
         }
         var state = snapshot.state();
-        var reason = StopReason.of(ark(), state);
+        var reason = ark().reason();
         var commands = services.stream()
                 .map(each -> tags.stream()
                         .filter(each.members()::contains)

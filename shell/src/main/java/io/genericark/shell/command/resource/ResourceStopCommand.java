@@ -45,7 +45,7 @@ final class ResourceStopCommand extends Subcommand implements Callable<Integer> 
     public Integer call() throws InterruptedException {
         var snapshot = ark().node().bareSnapshot();
         var stop = stop(snapshot);
-        var commands = stop.commands(StopReason.of(ark(), snapshot.state()));
+        var commands = stop.commands(ark().reason());
         var left = left(snapshot, commands);
         if (planning.isPlan()) {
             return plans().printSteps(snapshot, commands, steps(snapshot, commands, left));
