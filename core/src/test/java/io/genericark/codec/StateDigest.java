@@ -6,6 +6,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.command.CommandResult;
 import io.genericark.core.resource.ResourceStatus;
+import io.genericark.core.state.ClusterState;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -16,7 +17,7 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.StdSerializer;
 
 /** A checksum of all that a command has decided, in the stored format. It leaves out the wording of messages, which any version may change. */
-final class StateDigest {
+public final class StateDigest {
     private static final ObjectWriter WRITER = Codec.mapper()
             .rebuild()
             .addModule(new SimpleModule("without-wording")
@@ -31,6 +32,11 @@ final class StateDigest {
     private interface WithoutWording {}
 
     private StateDigest() {}
+
+    /** Covers all events that the state has. */
+    public static String of(ClusterState state) {
+        return of(new CommandResult(state, state.events(), null));
+    }
 
     static String of(CommandResult result) {
         var state = result.state();

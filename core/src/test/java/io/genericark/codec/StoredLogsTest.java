@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Named;
@@ -21,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * decided an old command otherwise would disagree with its peers about who owns a service.
  *
  * <p>The logs are those in the state directories of the releases, and those that the core of 0.7.0 wrote in its golden scenarios and its
- * simulation, at level 10 and before. They have crashes, replicated databases, fencing and drills. A log begins with {@code # NAME}, and
+ * simulation, at level 10 and before. A few short ones show a rule that no other log reaches. They have crashes, replicated databases, fencing and drills. A log begins with {@code # NAME}, and
  * perhaps {@code snapshot JSON}. Each entry is {@code INDEX CHECKSUM JSON}, where 0.7.0 has computed the {@link StateDigest}.
  * <b>Never compute the checksums with a later build:</b> a rule that changes needs a {@link io.genericark.core.state.Feature}.
  */
@@ -39,6 +41,28 @@ class StoredLogsTest {
         }
     }
 
+    /** Those of real nodes, which are named after their release. */
+    static Stream<Named<List<String>>> recordedLogs() throws IOException {
+        return logs().filter(log -> Character.isDigit(log.getName().charAt(0)));
+    }
+
+    /** Replays that have reached equal states go on as one. */
+    @ParameterizedTest
+    @MethodSource("recordedLogs")
+    void aSnapshotAfterAnyEntryChangesNothing(List<String> lines) {
+        var replays = Set.of(ClusterState.EMPTY);
+        for (var line : lines) {
+            replays = replays.stream()
+                    .map(state -> replay(state, List.of(line)))
+                    .flatMap(state -> Stream.of(state, fromSnapshot(state)))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    private static ClusterState fromSnapshot(ClusterState state) {
+        return Codec.decodeState(Codec.encodeState(state));
+    }
+
     @ParameterizedTest
     @MethodSource("logs")
     void eachEntryIsDecidedAsBeforeAlsoAfterASnapshot(List<String> lines) {
@@ -46,7 +70,7 @@ class StoredLogsTest {
         var atCut = replay(ClusterState.EMPTY, lines.subList(0, cut));
 
         replay(atCut, lines.subList(cut, lines.size()));
-        replay(Codec.decodeState(Codec.encodeState(atCut)), lines.subList(cut, lines.size()));
+        replay(fromSnapshot(atCut), lines.subList(cut, lines.size()));
     }
 
     private static ClusterState replay(ClusterState first, List<String> lines) {

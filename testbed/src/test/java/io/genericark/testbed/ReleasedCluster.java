@@ -46,8 +46,12 @@ final class ReleasedCluster implements AutoCloseable {
             Files.copy(file("cluster.key"), node.keyFile());
             Files.setPosixFilePermissions(node.keyFile(), PosixFilePermissions.fromString("rw-------"));
             Debian.must(List.of("cp", "-r", released + "/scripts", node.home().toString()));
-            for (var script : List.of("restore", "remove", "quickCheck")) {
-                Debian.must(List.of("chmod", "+x", node.home() + "/scripts/hello/" + script));
+            try (var files = Files.walk(node.home().resolve("scripts"))) {
+                for (var program : files.filter(
+                                file -> !String.valueOf(file.getFileName()).contains("."))
+                        .toList()) {
+                    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+                }
             }
             Files.copy(released.resolve("keeper-0.1.0.jar"), node.home().resolve("plugins/keeper-0.1.0.jar"));
             nodes.add(node);
@@ -159,16 +163,9 @@ final class ReleasedCluster implements AutoCloseable {
                 .allSatisfy(before -> assertThat(now).anyMatch(after -> hasFieldsOf(before, after)));
     }
 
-    /** Today's command for a file of JSON, which is named after the command that printed it. */
+    /** A file of JSON is named after the command that prints it. */
     private static String command(String name) {
-        return switch (name) {
-            case "events", "audit" -> "history " + name;
-            case "quorum-status" -> "cluster quorum";
-            case "data-status" -> "data";
-            case "rehearse" -> "doctor --deep";
-            case "explain-ARK1105" -> "why ARK1105";
-            default -> name.replace('-', ' ');
-        };
+        return name.replace('-', ' ');
     }
 
     private static boolean hasFieldsOf(JsonNode before, JsonNode after) {

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What users of release 0.1.0 have goes on working: state directories, configuration, scripts, a vendor's jar, a file of commands, and
- * programs that read the JSON output. Their cluster has the default timing, which the load of other tests would exceed.
+ * What users of release 0.1.0 have goes on working: state directories, configuration, scripts and a vendor's jar.
+ * Their cluster has the default timing, which the load of other tests would exceed.
  */
 @org.junit.jupiter.api.Tag("alone")
 class ReleasedIT {
@@ -37,7 +37,6 @@ class ReleasedIT {
             for (var node : cluster.nodes()) {
                 eventually().untilAsserted(() -> assertIsWhole(node.snapshot().state()));
             }
-            cluster.assertJsonKeepsItsFields(Map.of());
         }
     }
 

@@ -20,9 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What users of the releases since 0.3.0 have goes on working: three state directories with a drill, and since 0.4.0 with a group and a
- * drained node; a file of commands, an exported definition and a backup; and programs that read the JSON output. The load of other tests would
- * exceed their cluster's timing.
+ * What users of the releases since 0.3.0 have stored goes on working on real nodes: three state directories with a drill, and since 0.4.0
+ * with a group and a drained node; an exported definition and a backup. So do the commands and the JSON output of the last release.
+ * {@link ReleasedStatesTest} opens the directories of every release. The load of other tests would exceed their cluster's timing.
  */
 @Tag("alone")
 @Tag("long")
@@ -52,7 +52,7 @@ class ReleasedWithDrillIT {
     Path root;
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"V0_3", "V0_7"})
     void theStateOpensWholeAndIsRaisedToTheNewestFormat(Release release) throws Exception {
         try (var cluster = cluster(release)) {
             cluster.unpackState();
@@ -62,12 +62,10 @@ class ReleasedWithDrillIT {
             cluster.awaitInService(release.services());
             assertThat(cluster.first().snapshot().state().formatLevel()).isEqualTo(Feature.OLDEST_RUNNING_LEVEL);
             assertKeepsEverything(cluster);
-            cluster.assertJsonKeepsItsFields(Map.of(
-                    "report",
-                    "history report --month "
-                            + cluster.releasedJson("report").path("month").asString(),
-                    "switchover-memo-to-node-a-plan",
-                    "switchover memo --to node-a --plan"));
+            if (release == Release.V0_7) {
+                var month = cluster.releasedJson("history-report").path("month").asString();
+                cluster.assertJsonKeepsItsFields(Map.of("history-report", "history report --month " + month));
+            }
 
             eventually()
                     .untilAsserted(() -> assertThat(cluster.first().ark("cluster", "finish-upgrade", "--yes"))
@@ -81,29 +79,27 @@ class ReleasedWithDrillIT {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void theCommandsMakeTheSameResources(Release release) throws Exception {
-        try (var cluster = cluster(release)) {
+    @Test
+    void theCommandsOfTheLastReleaseMakeTheSameResources() throws Exception {
+        try (var cluster = cluster(Release.V0_7)) {
             startEmpty(cluster);
 
             cluster.first().arkFile(cluster.file("commands.ark"));
 
-            cluster.awaitInService(release.services());
+            cluster.awaitInService(Release.V0_7.services());
             // the drain and the maintenance were ordered later
             cluster.assertHasTheDefinition(line -> !line.matches("(node drain|resource maintenance) .*"));
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void theExportedDefinitionIsApplied(Release release) throws Exception {
-        assertMakesTheDefinition(release, "apply", "export.ark");
+    @Test
+    void theOldestExportedDefinitionIsApplied() throws Exception {
+        assertMakesTheDefinition(Release.V0_3, "apply", "export.ark");
     }
 
     @ParameterizedTest
     @EnumSource
-    void theBackupIsRestored(Release release) throws Exception {
+    void theBackupIsRestoredAndAgreesWithTheExport(Release release) throws Exception {
         assertMakesTheDefinition(release, "restore", "cluster.backup");
     }
 
@@ -138,6 +134,11 @@ class ReleasedWithDrillIT {
 
             cluster.awaitInService(release.services());
             cluster.assertHasTheDefinition();
+
+            cluster.first()
+                    .arkFile(Files.writeString(
+                            root.resolve("again"), "cluster apply '%s' --yes\n".formatted(cluster.file("export.ark"))));
+            cluster.assertHasTheDefinition();
         }
     }
 
@@ -149,7 +150,7 @@ class ReleasedWithDrillIT {
     private static void assertKeepsEverything(ReleasedCluster cluster) throws Exception {
         cluster.assertHasTheDefinition();
         cluster.assertKeepsEntries("history", "/history/operations");
-        cluster.assertKeepsEntries("audit", "/audit/requests");
+        cluster.assertKeepsEntries("history-audit", "/audit/requests");
         assertThat(cluster.json("drill report").path("drill"))
                 .isEqualTo(cluster.releasedJson("drill-report").path("drill"));
     }

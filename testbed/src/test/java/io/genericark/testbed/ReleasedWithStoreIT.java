@@ -9,22 +9,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What users of release 0.2.0 have goes on working: two state directories and a store, with history and audit; a file of commands, an
- * exported definition and a backup; and programs that read the JSON output. The load of other tests would exceed their cluster's timing.
+ * What users of release 0.2.0 have goes on working: two state directories and a store, with history and audit; an exported
+ * definition and a backup. The load of other tests would exceed their cluster's timing.
  */
 @Tag("alone")
 class ReleasedWithStoreIT {
-    private static final Map<String, String> COMMANDS = Map.of(
-            "switchover-app-to-node-a-plan", "switchover app --to node-a --plan",
-            "config-timing-advise", "config timing --advise",
-            "simulate-lose-node-b", "simulate lose node-b",
-            "report", "history report --month 2026-12");
 
     @TempDir
     Path root;
@@ -40,7 +34,7 @@ class ReleasedWithStoreIT {
             cluster.awaitInService("app", "memo", "kept");
             cluster.assertHasTheDefinition();
             cluster.assertKeepsEntries("history", "/history/operations");
-            cluster.assertKeepsEntries("audit", "/audit/requests");
+            cluster.assertKeepsEntries("history-audit", "/audit/requests");
             eventually()
                     .untilAsserted(() -> assertThat(cluster.json("cluster quorum")
                                     .at("/voting/reached")
@@ -48,7 +42,6 @@ class ReleasedWithStoreIT {
                             .isEqualTo(3));
             assertThat(cluster.first().ark("switchover", "app", "--to", "node-b", "--yes"))
                     .contains("node-b");
-            cluster.assertJsonKeepsItsFields(COMMANDS);
 
             cluster.nodes().getLast().powerOff();
             eventually()

@@ -20,9 +20,6 @@ public enum Feature {
     /** The state knows what a lost node had, and fencing waits for the decision to fail over. */
     FENCE_ON_DEMAND(6),
 
-    /** The advice for a missing kit names a node that still has the kit. */
-    KIT_HOLDER_ADVICE(6),
-
     /** The state remembers where each resource was last in service. */
     LAST_OWNERS(6),
 

@@ -150,9 +150,7 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
             return null;
         }
         var last = state.kits().onNodes().get(served.node());
-        if (!state.has(Feature.KIT_HOLDER_ADVICE)
-                || last == null
-                || last.report().kits().containsKey(kit)) {
+        if (last == null || last.report().kits().containsKey(kit)) {
             return served.node();
         }
         return state.kits().onNodes().entrySet().stream()
