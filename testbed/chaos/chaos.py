@@ -3,7 +3,6 @@
 Three services write to a common journal every 20 ms, while an operator creates resources. Most faults hit an owner or the
 consensus leader, and last 0.3 to 15 s. More than half of them overlap with one on another machine. A power loss drops
 unflushed writes, clocks step by up to a day, and the network has up to 3 s of delay and 30 percent loss.
-A run with --earlier omits the faults that are marked with_earlier=False.
 
 A run fails if:
 - a former owner writes after its successor. A resumed machine may do so for one heartbeat plus its release time (writes_after_pause)
@@ -110,7 +109,7 @@ def await_recovery(cluster: Cluster) -> None:
 
 
 def chosen_faults(options: argparse.Namespace) -> dict[str, Fault]:
-    possible = {name: fault for name, fault in REPERTOIRE.items() if options.nodes in fault.sizes and (fault.with_earlier or not options.earlier)}
+    possible = {name: fault for name, fault in REPERTOIRE.items() if options.nodes in fault.sizes}
     return {name: fault for name, fault in possible.items() if name in options.only}
 
 
@@ -157,7 +156,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--record", type=Path, metavar="CSV", help="append the result to this file")
     options = parser.parse_args()
     if not chosen_faults(options):
-        parser.error(f"none of these faults applies to {options.nodes} nodes{' with --earlier' if options.earlier else ''}")
+        parser.error(f"none of these faults applies to {options.nodes} nodes")
     return options
 
 

@@ -36,21 +36,17 @@ class Fault:
     inject: Callable[[Cluster, Machine, random.Random], AbstractContextManager[None]]
     alone: bool
     sizes: tuple[int, ...]
-    with_earlier: bool
 
 
 REPERTOIRE: dict[str, Fault] = {}
 
 
-def fault(*, alone: bool = False, sizes: tuple[int, ...] = (2, 3), with_earlier: bool = True) -> Callable[[Definition], Definition]:
-    """`alone`: it begins and ends with all nodes online, since a second fault would be more than the cluster promises to survive.
-
-    `with_earlier`: it also applies while nodes may run an earlier build.
-    """
+def fault(*, alone: bool = False, sizes: tuple[int, ...] = (2, 3)) -> Callable[[Definition], Definition]:
+    """`alone`: it begins and ends with all nodes online, since a second fault would be more than the cluster promises to survive."""
 
     def register(definition: Definition) -> Definition:
         name = definition.__name__.replace("_", "-")
-        REPERTOIRE[name] = Fault(contextmanager(definition), alone, sizes, with_earlier)
+        REPERTOIRE[name] = Fault(contextmanager(definition), alone, sizes)
         return definition
 
     return register
@@ -174,13 +170,13 @@ def clone_of(cluster: Cluster, original: Machine) -> Steps:
     cluster.configure(spare)
 
 
-@fault(alone=True, with_earlier=False)
+@fault(alone=True)
 def empty_clone(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     with clone_of(cluster, victim):
         yield
 
 
-@fault(alone=True, with_earlier=False)
+@fault(alone=True)
 def copied_clone(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     with victim.disk_frozen():
         shutil.copy(victim.image, cluster.spare.image)
@@ -242,7 +238,7 @@ def own_name_on_loopback(cluster: Cluster, victim: Machine, dice: random.Random)
         cluster.configure(victim)
 
 
-@fault(alone=True, with_earlier=False)
+@fault(alone=True)
 def late_address(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     """The node starts before the machine has its consensus address. It has to join over its other address, and to bind that one later."""
     late, file = "10.79.0.1", victim.home / "ark.conf"
@@ -300,7 +296,7 @@ def slow_disk(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
         stalling.join()
 
 
-@fault(alone=True, with_earlier=False)
+@fault(alone=True)
 def hung_disk(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     """The node keeps sending heartbeats. Every node has to name it, and the others have to take over."""
 
@@ -356,7 +352,7 @@ def store_away(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     (cluster.work / "store.away").rename(cluster.work / "store")
 
 
-@fault(alone=True, sizes=(2,), with_earlier=False)
+@fault(alone=True, sizes=(2,))
 def read_only_store(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     """Both nodes have to warn before the vote is needed."""
     warning = "if a node fails now, the services stop"
@@ -369,7 +365,7 @@ def read_only_store(cluster: Cluster, victim: Machine, dice: random.Random) -> S
     await_problem(cluster, cluster.nodes, warning, shown=False)
 
 
-@fault(alone=True, sizes=(2,), with_earlier=False)
+@fault(alone=True, sizes=(2,))
 def store_from_backup(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     """The victim decides with the store, and the other node with an older copy of it. When they meet, both have to say so, and the victim to stay out."""
     (other,), store, backup = peers(cluster, victim), cluster.work / "store", cluster.work / "store.backup"
@@ -452,7 +448,7 @@ def broken_kit(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
         yield
 
 
-@fault(alone=True, with_earlier=False)
+@fault(alone=True)
 def lost_execute_bit(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     """A deployment drops the mode of a kit's check on all nodes. The service is as healthy as before."""
     checks = [node.home / "scripts" / "writer" / "quickCheck" for node in cluster.nodes]
@@ -581,7 +577,7 @@ def restart_in_maintenance(cluster: Cluster, victim: Machine, dice: random.Rando
     cluster.insist(f"node maintenance {victim.name} off")
 
 
-@fault(alone=True, with_earlier=False)
+@fault(alone=True)
 def restart_beside_busy_resource(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     """Another resource of the owner is in a long restore. Only that one may be stopped."""
     with undisturbed(cluster) as owner:
