@@ -77,17 +77,6 @@ public enum Python {
                 .findFirst();
     }
 
-    /**
-     * Whether a kit has the declaration only in a docstring or a message. Its author may have meant it, and the
-     * system's interpreter can run whatever the sandbox can. So it counts, provided that there is such an interpreter.
-     */
-    public static boolean isSystemOnlyMentionedIn(String text) {
-        return DECLARED.matcher(text.replaceAll("#.*", "")).find()
-                && !isSystemDeclaredIn(text)
-                && !Platform.isWindows()
-                && installed().isPresent();
-    }
-
     /** Whether the code of a kit asks for the system's interpreter. The file itself may not load on GraalPy. */
     public static boolean isSystemDeclaredIn(String text) {
         return DECLARED.matcher(SourceCode.of(SourceCode.Language.PYTHON, text).statements())

@@ -83,7 +83,7 @@ public final class SandboxRefusals {
             return List.of();
         }
         String text = Files.readString(kit, StandardCharsets.ISO_8859_1);
-        if (Python.isSystemDeclaredIn(text) || Python.isSystemOnlyMentionedIn(text)) {
+        if (Python.isSystemDeclaredIn(text)) {
             return List.of();
         }
         List<ScriptSource> scripts = new KitSources(kit).scripts();

@@ -197,7 +197,7 @@ final class ScriptLoader {
     private static boolean isSystemDeclared(Path file) {
         try {
             String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-            return Python.isSystemDeclaredIn(text) || Python.isSystemOnlyMentionedIn(text);
+            return Python.isSystemDeclaredIn(text);
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be read: " + e.getMessage(), e);
         }

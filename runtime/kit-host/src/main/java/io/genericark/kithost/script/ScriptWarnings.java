@@ -113,11 +113,7 @@ final class ScriptWarnings {
                     "has exit code 3, which makes its check unknown while the service's processes run, and failed otherwise. "
                             + executable.adviceOnExitCode3());
         }
-        if (source.toString().endsWith(".py") && onlyMentionsSystemPython(source)) {
-            return Optional.of(
-                    "runs outside the sandbox, because a docstring or a message has 'python': 'system'. Next: "
-                            + Python.DECLARE_SYSTEM + ", or reword that text");
-        }
+
         if (kit instanceof ExecutableKit executable && executable.verbs().areUnknown()) {
             return Optional.of("may not understand its first argument, which is restore, remove, quickCheck or recover."
                     + " Next: handle these, or start, stop and status, in: case \"$1\" in;"
@@ -130,14 +126,6 @@ final class ScriptWarnings {
         }
         return Optional.of("has no check, so a dead service stays in service, and a failed stop goes unnoticed. Next: "
                 + howToAddCheck(kit, source));
-    }
-
-    private static boolean onlyMentionsSystemPython(Path source) {
-        try {
-            return Python.isSystemOnlyMentionedIn(Files.readString(source, StandardCharsets.ISO_8859_1));
-        } catch (IOException gone) {
-            return false; // the next scan reports that
-        }
     }
 
     private static String howToAddCheck(RecoveryKit kit, Path source) {

@@ -77,8 +77,8 @@ class SandboxedPythonTest {
     void aKitThatDeclaresTheSystemsPythonHasNoFindings() throws IOException {
         assertThat(findings("'summary': 'a shop', \"python\": \"system\"")).isEmpty();
         assertThat(findings("}\n\"\"\"Needs no 'python': 'system'.\"\"\"\nmore = {"))
-                .as("a docstring counts, as it did in earlier versions")
-                .isEmpty();
+                .as("a docstring is no declaration")
+                .hasSize(3);
         assertThat(findings("}  # 'python': 'system' {")).hasSize(3);
     }
 

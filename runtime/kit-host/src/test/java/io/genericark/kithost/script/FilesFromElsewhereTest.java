@@ -142,18 +142,6 @@ class FilesFromElsewhereTest {
         assertThat(refused).isEmpty();
     }
 
-    @Test
-    void aDocstringStillSelectsTheSystemsPython() throws IOException {
-        write("old.py", "\"\"\"Runs with 'python': 'system'.\"\"\"\nimport sqlite3\n" + PYTHON, StandardCharsets.UTF_8);
-        var children = new Children(root.resolve("output"), new ProcessMarker("ARK_RUN", root.toString()));
-        var kits = new ScriptKits(scripts, children, Python.GRAALPY, root.resolve("copies"), _ -> true);
-
-        kits.load(_ -> {}, file -> refused.put(file.file(), file.reason()));
-
-        assertThat(refused).isEmpty();
-        assertThat(kits.warnings()).anyMatch(warning -> warning.text().contains("runs outside the sandbox"));
-    }
-
     /** Bytes that are not UTF-8, as a file name has that was made with another locale. */
     @Test
     void aNameThatIsNoTextDisturbsNoOtherKit() throws Exception {
