@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("ci")
 class ReleasedStatesTest {
-    private static final Path RELEASED = Path.of("src/test/resources/io/genericark/testbed/released");
+    private static final Path RELEASED =
+            Path.of("src/test/resources/io/genericark/testbed/released").toAbsolutePath();
 
     static Stream<Path> archives() throws IOException {
         try (var all = Files.list(RELEASED)) {
