@@ -47,6 +47,12 @@ public final class ReleaseHost {
         leaseEndNanos = atNanos;
     }
 
+    /** What is left of a step's time; 0 once another node may have started. */
+    long millisLeft(long allowedMillis) {
+        long dueMillis = leaseEndNanos / 1_000_000 + allowedMillis;
+        return Math.clamp(dueMillis - Boottime.nanos() / 1_000_000, 0, allowedMillis);
+    }
+
     /**
      * Tells the guard how to start one. The steps themselves do not say that, because they outlast an upgrade, which renames the jars.
      *

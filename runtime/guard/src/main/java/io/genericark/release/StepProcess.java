@@ -65,7 +65,7 @@ final class StepProcess {
                     return AddressRelease.run(ADAPTERS.get(), address.get());
                 }
             }
-            Process process = start(command, variables);
+            Process process = start(command, variables, host.millisLeft(allowedMillis));
             while (!process.waitFor(SLICE_MILLIS, TimeUnit.MILLISECONDS)) {
                 said = tail(said, process);
                 if (Boottime.nanos() > limit) {
@@ -87,13 +87,15 @@ final class StepProcess {
         }
     }
 
-    private static Process start(List<String> command, Map<String, String> variables) throws IOException {
+    private static Process start(List<String> command, Map<String, String> variables, long millisLeft)
+            throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(FileAccess.CURRENT.rootDirectory().toFile())
                 .redirectErrorStream(true)
                 .redirectInput(ProcessBuilder.Redirect.from(FileAccess.CURRENT.nullDevice()));
         builder.environment().keySet().removeAll(Release.MARKS);
         builder.environment().putAll(variables);
+        builder.environment().put("ARK_RELEASE_MILLIS", Long.toString(millisLeft));
         return Processes.CURRENT.startLeader(builder, List.of());
     }
 

@@ -3,6 +3,7 @@ package io.genericark.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.guard.ReleaseReport.Cause;
+import io.genericark.process.Boottime;
 import io.genericark.process.ProcessMarker;
 import io.genericark.release.CallsInFlight;
 import io.genericark.release.FailedRelease;
@@ -358,6 +359,37 @@ class GuardLoopTest {
         orders.add(new Order.ReleaseNow(1));
 
         await().until(() -> releaseAnswers(1, ReleaseOutcome.Done.class) == 1);
+    }
+
+    @Test
+    void aStepLearnsHowMuchOfItsTimeIsLeft() throws IOException {
+        Path told = armWithAStepThatNotesItsTime();
+
+        passSeconds(5);
+
+        awaitReport(Cause.LEASE_RAN_OUT);
+        assertThat(Long.parseLong(Files.readString(told).strip())).isBetween(3_000_000L, 3_600_000L);
+    }
+
+    @Test
+    void afterALongPauseAStepHasNoTimeLeft() throws IOException {
+        Path told = armWithAStepThatNotesItsTime();
+        wallAheadMillis.addAndGet(7_200_000);
+        awaitAnswer(new Answer.Frozen());
+
+        passSeconds(1);
+
+        awaitReport(Cause.CLOCK_JUMPED);
+        assertThat(told).hasContent("0");
+    }
+
+    /** The step has an hour, by the machine's own clock. */
+    private Path armWithAStepThatNotesItsTime() throws IOException {
+        Path told = directory.resolve("told");
+        var command = List.of("sh", "-c", "echo $ARK_RELEASE_MILLIS >\"$0\"", told.toString());
+        new ReleaseFiles(directory).write("data", new ReleaseSteps(List.of(command), 3_600_000));
+        arm(boottimeNanos.addAndGet(Boottime.nanos()) / SECOND + 5);
+        return told;
     }
 
     /** The step of vip fails, and the lease has just ended. */
