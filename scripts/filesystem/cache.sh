@@ -1,7 +1,9 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # What becomes of the cached data of a disk. An unmount would write it, for as long as that takes, and nothing can interrupt an unmount.
-# So a stop deals with the cache first, while the file system can still be reached: it flushes as long as the node has its lease, and
-# shuts the file system down otherwise. Sourced by release.sh.
+# So a stop deals with the cache first, while the file system can still be reached: it flushes as long as the node has its lease.
+# Otherwise it flushes only briefly, and shuts the file system down. Sourced by release.sh.
+
+readonly LITTLE_KIB=16384
 
 # After find_scope: sets view, id and path to a mount of the disk that can be reached, in any namespace.
 find_reachable_mount() {
@@ -38,14 +40,38 @@ flush() {
 # After a shutdown, that rest is ext4's committed metadata, which only a flush of the device reaches.
 flush_early() { [ "$scope" != disk ] || { flush 1 && within 1 sync -- "$disk"; }; }
 
-# Only the resource's own disk is shut down, because that hits every mount of it. Without a journal, it would leave damage behind.
+# Like find_reachable_mount, if it is worth a shutdown. Only the resource's own disk is shut down, because that hits every mount of it.
+# Without a journal, it would leave damage behind.
+find_mount_to_shut_down() {
+  find_reachable_mount && [[ ${kinds[id]} =~ ^(ext[34]|xfs|btrfs)$ ]] || return 1
+  [[ ${settings[id]}, = *,rw,* ]] || return 1 # the options of the superblock follow those of the mount
+  ! grep -qsx '<none>' "/sys/fs/ext4/$kernel_name/journal_task" && ! is_shut_down_xfs "$view" "$id"
+}
+
+is_little_cached() {
+  local name kib
+  while read -r name kib _; do [ "$name" != Dirty: ] || return $((kib > LITTLE_KIB)); done </proc/meminfo
+  return 1
+}
+
+# Most leases end because of a short outage, after which this node mounts the disk again. So a quarter of the time goes to the cache.
+# The shutdown ends a flush of XFS. ext4 would still overwrite the rest of the current file, however large, so there only small files
+# are flushed, unless the whole machine has little to write. The lock makes the unmount wait for a flush that outlasts its time.
+flush_briefly() {
+  local view id path seconds=$(((${ARK_RELEASE_MILLIS:-0} / 1000 - SECONDS) / 4))
+  ((seconds > 0)) && find_mount_to_shut_down || return 0
+  local how=(sync --file-system -- "$path")
+  [ "${kinds[id]}" = xfs ] || is_little_cached || how=(find "$path/" -xdev -type f -cmin -2 -size "-${LITTLE_KIB}k" -exec sync -- {} ';')
+  within "$seconds" flock -F "$umount_lock" "${how[@]}"
+  (($? != TIMED_OUT)) || echo "$path was not flushed within $seconds s, so the rest of its cached data is dropped"
+}
+
 shut_down() {
   local view id path
-  find_reachable_mount && [[ ${kinds[id]} =~ ^(ext[34]|xfs|btrfs)$ ]] || return 0
-  [[ ${settings[id]}, = *,rw,* ]] || return 0 # the options of the superblock follow those of the mount
-  ! grep -qsx '<none>' "/sys/fs/ext4/$kernel_name/journal_task" || return 0
-  is_shut_down_xfs "$view" "$id" && return
-  thaw "$path" 0 # XFS could not be thawed afterwards
-  within 0 env PERL_BADLANG=0 perl -T -- "${BASH_SOURCE[0]%/*}/shutdown.pl" "$path" "/proc/$view/mountinfo" "${numbers[id]}" ||
+  find_mount_to_shut_down || return 0
+  if within 0 env PERL_BADLANG=0 perl -T -- "${BASH_SOURCE[0]%/*}/shutdown.pl" "$path" "/proc/$view/mountinfo" "${numbers[id]}"; then
+    [ -z "$said" ] || echo "$said"
+  else
     echo "$path cannot be shut down, so its unmount writes the cached data: $said"
+  fi
 }

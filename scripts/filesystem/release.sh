@@ -184,7 +184,10 @@ release() {
   [[ ! -e $lost_list || -n $(lost_volumes) ]] || rm -f "$lost_list"
   find_scope
   require_no_takeover
-  $has_lease || [ "$scope" != disk ] || end_uses # afterwards, no swap file can be turned off, and XFS hides some of its users
+  if ! $has_lease && [ "$scope" = disk ]; then
+    end_uses # after the shutdown, no swap file can be turned off, and XFS hides some of its users
+    flush_briefly
+  fi
   settle_cache
   unmount_in self # usually that is all
   until is_released; do

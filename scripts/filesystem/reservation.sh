@@ -23,19 +23,11 @@ node_hash() {
 }
 
 is_own_key() { is_ark_key "$1" && [ "${1:11}" = "$(node_hash)" ]; }
-is_multipath() { grep -qs ^mpath- "/sys/class/block/${1##*/}/dm/uuid"; }
+can_register_paths() { ! is_multipath "$1" || { within 5 multipath -t && [[ $said =~ reservation_key[[:space:]]+\"?file ]]; }; }
 
-# Prints the whole disks below a block device, which is given by its name in the kernel. A multipath device counts as one disk.
-disks_below() {
-  local entry=/sys/class/block/$1 part
-  if [ -e "$entry/partition" ]; then
-    part=$(realpath "$entry/..") && disks_below "${part##*/}"
-  elif is_multipath "$1" || ! compgen -G "$entry/slaves/*" >/dev/null; then
-    echo "/dev/$1"
-  else
-    for part in "$entry"/slaves/*; do disks_below "${part##*/}"; done
-  fi
-}
+# That restore has reserved the disk; see takeover.sh.
+note_reservation() { mkdir -p "$run_directory" && echo harmless >"$takeover_file"; }
+has_noted_reservation() { grep -qsx harmless "$takeover_file"; }
 
 # Sets disks to those of the resource, sorted. For an inactive logical volume, those are all disks of its group.
 find_disks() {

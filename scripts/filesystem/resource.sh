@@ -5,6 +5,7 @@ here=${BASH_SOURCE[0]%/*}
 . "$here/note.sh"
 . "$here/holders.sh"
 . "$here/names.sh"
+. "$here/queue.sh"
 
 device=$ARK_PARAM_DEVICE type=${ARK_PARAM_TYPE:-auto} options=${ARK_PARAM_OPTIONS:-} target=${ARK_PARAM_ISCSI_TARGET:-}
 directory=$ARK_PARAM_DIRECTORY

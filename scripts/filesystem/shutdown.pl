@@ -7,6 +7,7 @@ use warnings;
 # ext4, XFS and btrfs share the request and its flag; see ioctl_xfs_goingdown(2).
 my $SHUTDOWN = 0x8004_587D;
 my $NO_LOG_FLUSH = 2;
+my $THAW = 0xC004_5878;
 
 my ($directory, $table, $number) = @ARGV;
 
@@ -30,4 +31,7 @@ sub shut_down {
 
 open my $handle, '<', $directory or die "$!\n";
 shut_down($handle) or die "$!\n";
+
+# Not earlier, because a thaw waits for a flush that is running. Not later, because XFS cannot be opened any more.
+print "thawed $directory\n" if ioctl $handle, $THAW, 0;
 close $handle or die "$!\n";

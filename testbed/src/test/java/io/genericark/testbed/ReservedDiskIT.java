@@ -71,6 +71,9 @@ class ReservedDiskIT {
             echo ARK_PARAM_DEVICE=/dev/mapper/mpatha >/run/parameters
             """;
 
+    private static final String BY_DEFAULT =
+            "echo 'unset ARK_PARAM_RESERVATION; export ARK_OWNER=$ARK_NODE' >/run/parameters";
+
     private static final String DISCOVER = "iscsiadm -m discovery -t sendtargets -p 10.9.0.2";
     private static final String WRITE_LATE = "echo stale | dd of=/srv/data/file conv=notrunc,fsync";
     private static final String CHECKSUM = "sha256sum /run/lun";
@@ -170,9 +173,45 @@ class ReservedDiskIT {
         }
     }
 
-    /** Last, because multipathd keeps the disk. */
     @Test
     @Order(5)
+    void aNewResourceIsProtectedWithoutTheParameter() throws Exception {
+        one.does(BY_DEFAULT);
+        two.does(BY_DEFAULT + "; echo export ARK_LAST_OWNER=node-1 >>/run/parameters");
+        takeOverFromPausedOwner();
+
+        one.resume();
+        one.fails(WRITE_LATE);
+
+        one.does("kit remove");
+        assertThat(one.does("kit preflight")).isEmpty();
+        assertThat(one.fails("unshare -m sh -c 'mount -t tmpfs none /mnt; cp -a /usr/bin /mnt; rm /mnt/bin/sg_persist;"
+                        + " mount --bind /mnt/bin /usr/bin; kit preflight'"))
+                .startsWith("error: sg_persist is not installed");
+    }
+
+    /** Another service may have, or get, the rest of the disk. */
+    @Test
+    @Order(6)
+    void withoutTheParameterOnlyAPartitionThatFillsItsDiskIsReserved() throws IOException {
+        var onPartition = """
+                disk=$(echo /dev/sd?)
+                addpart $disk 1 2048 %d
+                mkfs.ext4 -q -F -L part ${disk}1
+                kit restore 1; kit remove
+                delpart $disk 1
+                sg_persist --in --read-keys $disk
+                """;
+        one.does(BY_DEFAULT + "; echo ARK_PARAM_DEVICE=LABEL=part >>/run/parameters; iscsiadm -m node --login");
+        one.await("test -b /dev/sd?");
+
+        assertThat(one.does(onPartition.formatted(8_192))).contains("NO registered reservation keys");
+        assertThat(one.does(onPartition.formatted(28_672))).contains("1 registered reservation key");
+    }
+
+    /** Last, because multipathd keeps the disk. */
+    @Test
+    @Order(7)
     void withMultipathEveryPathIsRegisteredAndEveryPathIsPreempted() throws Exception {
         var keys = "sg_persist --in --read-keys $(findmnt --noheadings --output SOURCE /srv/data)";
         one.does(TWO_PATHS);

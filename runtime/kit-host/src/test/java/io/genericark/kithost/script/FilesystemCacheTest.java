@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.testing.DiskHolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A forced stop drops the cached data of its own disk, and of nothing else. Every other stop writes it. */
+/** A forced stop without time drops the cached data of its own disk, and of nothing else. Every other stop writes it. */
 class FilesystemCacheTest extends FilesystemFixture {
     private static final int CACHED_BYTES = 16 << 20;
     private static final Map<String, String> LEASE_HELD = Map.of("ARK_LEASE_HELD", "true");
@@ -39,6 +40,43 @@ class FilesystemCacheTest extends FilesystemFixture {
         assertThat((disk.sectorsWritten() - before) * 512).isLessThan(CACHED_BYTES / 16);
         succeeds(data, "restore");
         assertThat(machine.run("cat \"$1/synced\"", directory)).isEqualTo("kept");
+    }
+
+    @Test
+    void aForcedStopOfExt4ThatHasTimeSavesClosedFiles() throws Exception {
+        savesClosedFiles();
+    }
+
+    @Test
+    @Tag("long")
+    void aForcedStopOfXfsThatHasTimeSavesClosedFiles() throws Exception {
+        useDisk("xfs");
+        savesClosedFiles();
+    }
+
+    /** With little cached, and with much. */
+    private void savesClosedFiles() throws Exception {
+        for (int bytes : List.of(0, 2 * CACHED_BYTES)) {
+            succeeds(data, "restore");
+            machine.run("cd \"$1\"; head -c $2 /dev/zero >large; mkdir $2; echo whole >$2/closed", directory, bytes);
+
+            succeeds(data.told(Map.of("ARK_RELEASE_MILLIS", "600000")), "letgo");
+
+            succeeds(data, "restore");
+            assertThat(machine.run("cat \"$1/$2/closed\"", directory, bytes)).isEqualTo("whole");
+        }
+    }
+
+    @Test
+    void theQueueOfTheDiskHoldsAtMost32MiB() throws Exception {
+        String inQueue = "cd \"/sys/block/${1##*/}/queue\"; ";
+        machine.run(inQueue + "echo 1280 >max_sectors_kb", disk);
+
+        succeeds(data, "restore");
+
+        assertThat(machine.run(inQueue + "echo $(($(cat nr_requests) * $(cat max_sectors_kb)))", disk))
+                .asInt()
+                .isBetween(16 << 10, 32 << 10);
     }
 
     /** XFS refuses a stat once it is shut down, which must hide no holder. */

@@ -211,6 +211,68 @@ class FilesystemReservationTest {
         assertReservedBy("node-b");
     }
 
+    /** Without the parameter. {@code lastOwner} is empty for a resource that has never run. */
+    private KitFiles byDefault(String lastOwner) {
+        return kit.with("reservation", "").told(Map.of("ARK_OWNER", "node-a", "ARK_LAST_OWNER", lastOwner));
+    }
+
+    @Test
+    void byDefaultANewResourceReservesItsDisk() throws Exception {
+        kit = byDefault("");
+
+        assertThat(run("plan").said()).contains("reserve the disk of " + device);
+        assertReservedByNodeAAfter("restore");
+
+        reset(takeover(LATER));
+        assertThat(run("quickCheck").said()).startsWith("another node has reserved " + device);
+    }
+
+    @Test
+    void byDefaultTheNextOwnerTakesTheReservationOver() throws Exception {
+        kit = byDefault("node-b");
+        reset(takeover(LATER));
+        assertThat(run("restore").said()).contains("has a later owner");
+        assertThat(isMounted()).isFalse();
+
+        reset(takeover(EARLIER));
+        assertThat(run("preflight")).isEqualTo(FINE);
+        assertReservedByNodeAAfter("restore");
+    }
+
+    @Test
+    void byDefaultAResourceThatHasRunWithoutAReservationGetsNone() throws Exception {
+        runsWithoutReserving(byDefault("node-b"));
+    }
+
+    @Test
+    void byDefaultNeitherATrialNorAReaderReserves() throws Exception {
+        runsWithoutReserving(kit.with("reservation", ""));
+        runsWithoutReserving(byDefault("").with("options", "ro"));
+    }
+
+    @Test
+    void byDefaultTheKeysOfAnotherProgramStay() throws Exception {
+        reset("echo 5e2a0001 >keys/node-b");
+
+        runsWithoutReserving(byDefault(""));
+    }
+
+    @Test
+    void byDefaultADiskThatRefusesKeysIsMountedAllTheSame() throws Exception {
+        reset("touch no-keys");
+        kit = byDefault("");
+
+        assertThat(run("restore").exitCode()).isZero();
+        assertThat(run("quickCheck")).isEqualTo(FINE);
+    }
+
+    private void runsWithoutReserving(KitFiles files) throws Exception {
+        for (var action : List.of("preflight", "restore", "quickCheck", "remove")) {
+            assertThat(run(files, action, 5)).as(action).isEqualTo(FINE);
+        }
+        assertThat(disk.resolve("calls")).content().doesNotContain("--out");
+    }
+
     @Test
     void thePreflightNamesSettingsThatCannotWork() throws Exception {
         reset(takeover(EARLIER));
