@@ -48,20 +48,22 @@ find_mount_to_shut_down() {
   ! grep -qsx '<none>' "/sys/fs/ext4/$kernel_name/journal_task" && ! is_shut_down_xfs "$view" "$id"
 }
 
-is_little_cached() {
+# is_little Dirty|Writeback: what the whole machine has yet to write, or is writing.
+is_little() {
   local name kib
-  while read -r name kib _; do [ "$name" != Dirty: ] || return $((kib > LITTLE_KIB)); done </proc/meminfo
+  while read -r name kib _; do [ "$name" != "$1:" ] || return $((kib > LITTLE_KIB)); done </proc/meminfo
   return 1
 }
 
-# Most leases end because of a short outage, after which this node mounts the disk again. So a quarter of the time goes to the cache.
-# The shutdown ends a flush of XFS. ext4 would still overwrite the rest of the current file, however large, so there only small files
-# are flushed, unless the whole machine has little to write. The lock makes the unmount wait for a flush that outlasts its time.
+# Most leases end because of a short outage, after which this node mounts the disk again. So a quarter of the time goes to the cache,
+# unless the queues are long already. The flush of a large file would fill them, and ext4 goes on overwriting one despite the shutdown.
+# So if much is cached, only small files are flushed, one at a time. The lock makes the unmount wait for a flush that outlasts its time.
 flush_briefly() {
   local view id path seconds=$(((${ARK_RELEASE_MILLIS:-0} / 1000 - SECONDS) / 4))
-  ((seconds > 0)) && find_mount_to_shut_down || return 0
+  ((seconds > 0)) && is_little Writeback && find_mount_to_shut_down || return 0
   local how=(sync --file-system -- "$path")
-  [ "${kinds[id]}" = xfs ] || is_little_cached || how=(find "$path/" -xdev -type f -cmin -2 -size "-${LITTLE_KIB}k" -exec sync -- {} ';')
+  is_little Dirty || # with -execdir, it begins before it has seen the whole tree. That refuses a PATH with a relative entry
+    how=(env PATH=/usr/bin:/bin find "$path/" -xdev -type f -cmin -2 -size "-${LITTLE_KIB}k" -execdir sync -- {} +)
   within "$seconds" flock -F "$umount_lock" "${how[@]}"
   (($? != TIMED_OUT)) || echo "$path was not flushed within $seconds s, so the rest of its cached data is dropped"
 }

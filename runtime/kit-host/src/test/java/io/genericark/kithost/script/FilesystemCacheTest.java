@@ -54,9 +54,12 @@ class FilesystemCacheTest extends FilesystemFixture {
         savesClosedFiles();
     }
 
-    /** With little cached, and with much. */
+    /** The kit flushes nothing while the machine writes much, as other tests may do. So it gets a table of its own. */
     private void savesClosedFiles() throws Exception {
+        Path memory = Files.createFile(scratch.resolve("meminfo"));
+        machine.run("mount --bind \"$1\" /proc/meminfo", memory);
         for (int bytes : List.of(0, 2 * CACHED_BYTES)) {
+            Files.writeString(memory, "Dirty: " + bytes / 1024 + " kB\nWriteback: 0 kB\n");
             succeeds(data, "restore");
             machine.run("cd \"$1\"; head -c $2 /dev/zero >large; mkdir $2; echo whole >$2/closed", directory, bytes);
 
