@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
@@ -14,20 +15,20 @@ import org.junit.jupiter.api.Test;
 class StopWarningsTest extends WithWebService {
     @Test
     void aStopThatNeededASignalIsAWarning() {
-        assertThat(warningsAfter("2 processes were killed"))
+        assertThat(warningsAfter(Message.dynamic("2 processes were killed")))
                 .containsExactly("resource web is out of service on node-a: 2 processes were killed");
     }
 
     @Test
     void aServiceThatNeedsAMomentToAnswerIsNoWarning() {
-        assertThat(warningsAfter("restore reported success, but quickCheck does not confirm it yet: port 80 is closed"))
+        assertThat(warningsAfter(Message.of(MessageId.START_UNCONFIRMED, "port 80 is closed")))
                 .isEmpty();
     }
 
     @Test
     void aStartThatWasRepeatedIsNoWarning() {
         var before = cluster.state();
-        report("quickCheck after that restore: port 80 is closed");
+        report(Message.dynamic("quickCheck after that restore: port 80 is closed"));
         cluster.work();
 
         assertThat(warningsSince(before)).isEmpty();
@@ -37,7 +38,7 @@ class StopWarningsTest extends WithWebService {
     void aStopThatNeededASignalIsAWarningAfterARestartToo() {
         var before = cluster.state();
         cluster.submit(new Command.Restart(WEB));
-        report("2 processes were killed");
+        report(Message.dynamic("2 processes were killed"));
         cluster.work();
 
         assertThat(cluster.state().statusOf(WEB, Scene.A).state()).isEqualTo(ResourceState.ISP);
@@ -45,15 +46,15 @@ class StopWarningsTest extends WithWebService {
                 .containsExactly("resource web is out of service on node-a: 2 processes were killed");
     }
 
-    private List<String> warningsAfter(String note) {
+    private List<String> warningsAfter(Message note) {
         var before = cluster.state();
         report(note);
         return warningsSince(before);
     }
 
-    private void report(String note) {
+    private void report(Message note) {
         var epoch = cluster.state().placementOf(WEB).epoch();
-        cluster.submit(new Command.Report(Scene.A, 1, epoch, WEB, ResourceState.OSU, Message.dynamic(note), 0));
+        cluster.submit(new Command.Report(Scene.A, 1, epoch, WEB, ResourceState.OSU, note, 0));
     }
 
     private List<String> warningsSince(ClusterState before) {

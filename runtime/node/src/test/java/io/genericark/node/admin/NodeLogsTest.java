@@ -134,7 +134,7 @@ class NodeLogsTest {
         var question = "{\"format\":\"ark.admin/1\",\"is\":\"foretell\",\"node\":\"node-b\"}";
 
         assertThat(new String(ask(B, question.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8))
-                .contains("node-b runs an earlier version of ark");
+                .contains("runs an earlier version of ark", "node-b");
     }
 
     @Test

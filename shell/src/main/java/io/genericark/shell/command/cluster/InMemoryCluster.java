@@ -140,7 +140,8 @@ final class InMemoryCluster implements NodeAccess.Transport {
         return switch (request) {
             case AdminRequest.GetSnapshot _ -> new AdminReply.Snapshot(state, original.report());
             // nothing else changes a draft, so the condition always holds
-            case AdminRequest.Submit(Command.CompareAndSet conditional, long _, String _) -> submit(conditional.change());
+            case AdminRequest.Submit(Command.CompareAndSet conditional, long _, String _) ->
+                submit(conditional.change());
             case AdminRequest.Submit(Command command, long _, String _) -> submit(command);
             case AdminRequest.PushKit push -> new AdminReply.Submitted(apply(pushed(push)));
             case AdminRequest.ReviewPush _ -> AdminReply.KitEdited.nowhere();
