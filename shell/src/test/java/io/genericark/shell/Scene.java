@@ -212,11 +212,7 @@ enum Scene {
         return served.then(
                 new Command.Switchover(MAIL, B, ""),
                 new Command.ReportBlocked(
-                        A,
-                        1,
-                        served.state().placementOf(MAIL).epoch(),
-                        MAIL,
-                        "remove of mail failed: disk is full"));
+                        A, 1, served.state().placementOf(MAIL).epoch(), MAIL, "remove of mail failed: disk is full"));
     }
 
     /** The disk may take a minute to unmount on the node that was lost. */

@@ -52,8 +52,7 @@ class PemFileTest {
         for (var text : new String[] {CERTIFICATE + damaged, damaged + CERTIFICATE}) {
             var file = write(text);
 
-            assertThatThrownBy(() -> PemFile.certificates(file))
-                    .hasMessage(file + " has an incomplete certificate");
+            assertThatThrownBy(() -> PemFile.certificates(file)).hasMessage(file + " has an incomplete certificate");
         }
     }
 
