@@ -154,7 +154,21 @@ class LeftoversTest {
                 .executable("shop", "restore", restore + " & echo $! > pid; until [ -e up ]; do sleep 0.05; done")
                 .executable("shop", "remove", remove);
         assertThat(host.run("shop", RESTORE, "web", "", OWNED).outcome()).isEqualTo(Outcome.OK);
-        return host.run("shop", REMOVE, "web", "", OWNED, timeoutMillis);
+        var removed = host.run("shop", REMOVE, "web", "", OWNED, timeoutMillis);
+        return removed.outcome() == Outcome.NOT_LOADED // the node orders it again
+                ? host.run("shop", REMOVE, "web", "", OWNED, timeoutMillis)
+                : removed;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, OK", "1, BROKEN"})
+    void aServerThatGetsItsSignalLateHasTheWholeTimeToSave(int exitCode, Outcome outcome) {
+        var removed = removeInACluster(
+                "./server", "echo once >>removes; exit " + exitCode, SAVING.formatted("sleep 6;"), 16_000);
+
+        assertThat(directory.resolve("scripts/shop/saved")).exists();
+        assertThat(directory.resolve("scripts/shop/removes")).hasContent("once");
+        assertThat(removed.outcome()).isEqualTo(outcome);
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import io.genericark.kithost.supervision.ProcessStop.Asked;
 import io.genericark.process.Boottime;
 import io.genericark.process.Signals;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -22,7 +23,6 @@ final class DelegatingSupervision extends Supervision {
 
     private static final long PAUSE_MILLIS = 20;
 
-    private boolean hasRemoveFailed;
     private volatile boolean isStopping;
 
     DelegatingSupervision(SupervisedResource resource, Declaration declaration) {
@@ -67,17 +67,37 @@ final class DelegatingSupervision extends Supervision {
     Reply stop(KitCalls calls) throws InterruptedException {
         KitAction action = calls.request().action();
         if (!declaration.has(action)) {
-            return endProcesses(calls, Asked.NOBODY);
+            return endProcesses(calls, Boottime.nanos(), calls.context().timeLeft(), Asked.NOBODY);
         }
         isStopping = true;
-        resource.stop(declaration.stopSignal()).beforeRemove();
-        Reply reply = calls.call(action);
-        hasRemoveFailed = !reply.isOk();
-        return reply.isOk() ? endProcesses(calls, Asked.THE_KIT) : reply;
+        return resource.unfinishedRemove().orElseGet(() -> {
+            resource.stop(declaration.stopSignal()).beforeRemove();
+            return calls.call(action);
+        });
     }
 
-    private Reply endProcesses(KitCalls calls, Asked asked) throws InterruptedException {
-        return endProcesses(calls, Boottime.nanos(), calls.context().timeLeft(), asked);
+    /**
+     * Ends what has outlasted the remove. A process that gets its signal late has the whole time to save from then on, which is more than
+     * this action has. So the action is postponed once, and the node's next one goes on with the wait.
+     */
+    private Reply endLeftovers(KitCalls calls, Reply removed) throws InterruptedException {
+        ProcessStop stop = resource.stop(declaration.stopSignal());
+        Duration timeout = calls.context().timeLeft();
+        long since = Boottime.nanos();
+        if (resource.unfinishedRemove().isPresent()) {
+            since = stop.lateSignalNanos().orElse(since);
+        } else if (calls.request().isObserved()) {
+            List<Long> saving = stop.await(since, timeout, Asked.THE_KIT);
+            if (!saving.isEmpty() && stop.lateSignalNanos().isPresent()) {
+                resource.setUnfinishedRemove(removed);
+                return Reply.of(
+                        Outcome.NOT_LOADED,
+                        String.join(", ", ServiceProcesses.names(saving))
+                                + " got SIGTERM late, and gets the rest of its time to save");
+            }
+        }
+        Reply ended = endProcesses(calls, since, timeout, Asked.THE_KIT);
+        return removed.isOk() ? ended : removed;
     }
 
     /** After a remove that has failed, the guard kills what is left. So the processes first get their signal and the time to save. */
@@ -87,13 +107,12 @@ final class DelegatingSupervision extends Supervision {
                 && Set.of(KitAction.RESTORE, KitAction.RECOVER)
                         .contains(calls.request().action())) {
             resource.started().afterStart(calls.context().masking());
-        } else if (hasRemoveFailed) {
+        } else if (isStopping && !reply.isOk()) {
             resource.started().afterFailedRemove();
         }
-        if (hasRemoveFailed && reply.outcome() != Outcome.TIMED_OUT && reply.outcome() != Outcome.CANCELLED) {
-            var _ = endProcesses(calls, Asked.THE_KIT);
-        }
-        return reply;
+        return isStopping && reply.outcome() != Outcome.TIMED_OUT && reply.outcome() != Outcome.CANCELLED
+                ? endLeftovers(calls, reply)
+                : reply;
     }
 
     @Override

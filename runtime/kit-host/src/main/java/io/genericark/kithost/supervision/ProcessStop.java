@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -40,6 +41,8 @@ final class ProcessStop {
     private final SignalOrder order = new SignalOrder();
     private final Set<Long> hadHandler = new HashSet<>();
     private final Set<Long> cannotSave = new HashSet<>();
+    private final List<String> late = new ArrayList<>();
+    private OptionalLong lateSignalNanos = OptionalLong.empty();
     private boolean hasBegun;
 
     ProcessStop(ServiceProcesses processes, StopSignal signal) {
@@ -84,6 +87,11 @@ final class ProcessStop {
         THE_KIT
     }
 
+    /** When a process got its signal although half of the time was over, by {@link Boottime}. */
+    OptionalLong lateSignalNanos() {
+        return lateSignalNanos;
+    }
+
     /**
      * Blocks until no process is left.
      *
@@ -91,16 +99,25 @@ final class ProcessStop {
      * @param timeout from then on
      */
     Result complete(long sinceNanos, Duration timeout, Asked asked) throws InterruptedException {
+        List<Long> running = await(sinceNanos, timeout, asked);
+        return new Result(
+                List.copyOf(late),
+                Platform.isWindows() ? List.of() : ServiceProcesses.names(running),
+                running.isEmpty() ? List.of() : kill());
+    }
+
+    /** Like {@link #complete}, but kills nothing, and returns the processes that are left. */
+    List<Long> await(long sinceNanos, Duration timeout, Asked asked) throws InterruptedException {
         long whole = timeout.toMillis();
         long longest = whole - Math.min(RESERVE_MILLIS, whole / 10);
-        List<String> late = new ArrayList<>();
         List<Long> running = processes.all();
         for (long waited = millisSince(sinceNanos);
                 !running.isEmpty() && waited < longest;
                 waited = millisSince(sinceNanos)) {
             boolean isLate = waited >= whole / 2 || (waited >= BY_ITSELF_MILLIS && cannotSave.containsAll(running));
             if (Platform.isWindows() && (isLate || asked == Asked.NOBODY)) { // it has no signal that asks
-                return new Result(isLate ? ServiceProcesses.names(running) : List.of(), List.of(), kill());
+                late.addAll(ServiceProcesses.names(isLate ? running : List.of()));
+                return running;
             } else if (isLate || asked == Asked.NOBODY) {
                 // a process that has dropped its handler is shutting down, and the signal would end it at once
                 hadHandler.stream()
@@ -111,12 +128,14 @@ final class ProcessStop {
                 late.addAll(ServiceProcesses.names(isLate ? due : List.of()));
                 due.forEach(pid -> Signals.process(pid, signal));
                 hasBegun = true;
+                if (waited >= whole / 2 && !due.isEmpty() && lateSignalNanos.isEmpty()) {
+                    lateSignalNanos = OptionalLong.of(Boottime.nanos());
+                }
             }
             Thread.sleep(Math.min(Math.clamp(waited / 10, 1, LONGEST_PAUSE_MILLIS), longest - waited));
             running = processes.all();
         }
-        List<String> killed = ServiceProcesses.names(running);
-        return new Result(late, killed, running.isEmpty() ? List.of() : kill());
+        return running;
     }
 
     private List<String> kill() {

@@ -10,6 +10,7 @@ import io.genericark.kithost.calls.HostContext;
 import io.genericark.release.ReleaseFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What the kit-host keeps of a resource between its actions. It can all be lost. For one action at a time. */
@@ -21,6 +22,7 @@ public final class SupervisedResource {
     private StartedProcesses started;
     private Answer whenStopped = Answer.NOT_ASKED;
     private @Nullable ProcessStop stop;
+    private @Nullable Reply unfinishedRemove;
     private boolean hadReleaseSteps;
     private boolean hasDrifted;
     private boolean hasVanished;
@@ -63,6 +65,16 @@ public final class SupervisedResource {
     /** The processes have ended, or have been found to serve. */
     void endStop() {
         stop = null;
+        unfinishedRemove = null;
+    }
+
+    /** What the kit has replied to a remove whose processes were still saving when its action ended. */
+    Optional<Reply> unfinishedRemove() {
+        return Optional.ofNullable(unfinishedRemove);
+    }
+
+    void setUnfinishedRemove(Reply reply) {
+        unfinishedRemove = reply;
     }
 
     void beforeRestore() {
