@@ -16,7 +16,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -74,9 +73,9 @@ public final class AwsClients implements AutoCloseable {
     private final Scheduler scheduler;
     private final UnaryOperator<StandardRetryStrategy.Builder> backoff;
 
-    /** Clients with the SDK's default credentials chain: environment, profile, instance profile. */
+    /** Clients with this node's credentials: environment, profile, instance profile. */
     public AwsClients() {
-        this(DefaultCredentialsProvider.builder().build());
+        this(new NodeCredentials());
     }
 
     /** Clients with these credentials. */

@@ -53,8 +53,6 @@ public final class AwsErrors {
     /** What EC2 means by AuthFailure with status 400, for example for the Elastic IP of a load balancer. */
     private static final Entry NOT_YOURS =
             new Entry(DENIED, "this account may not use a resource that %s names", "correct the resource's parameters");
-    /** The SDK's message when it finds no credentials; it has no exception type for that. */
-    private static final String NO_CREDENTIALS = "Unable to load credentials";
 
     /** Policies that deny what the role's own allows. AWS names them only in its message. */
     private static final Pattern OTHER_POLICY =
@@ -105,6 +103,9 @@ public final class AwsErrors {
             if (at instanceof RoleNotAssumed unsent) {
                 return unsent.toFailure(call);
             }
+            if (at instanceof CredentialsNotLoaded unsent) {
+                return unsent.toFailure(call);
+            }
             if (at instanceof ProxiedHttpClient.ProxyFailure proxy) {
                 String why = proxy.getMessage() + " (" + root(error) + ")";
                 String next = "check that proxy, and HTTPS_PROXY and NO_PROXY of this node";
@@ -140,9 +141,6 @@ public final class AwsErrors {
                     "no answer from " + call.region() + " within the time of the action",
                     "raise the resource's policy check-timeout for a check, or restore-timeout for a restore; if no call is ever answered, check this node's way to AWS",
                     error);
-        }
-        if (mentions(error, NO_CREDENTIALS)) {
-            return withoutCredentials(call, error);
         }
         return unanswered(
                 call,
@@ -212,28 +210,6 @@ public final class AwsErrors {
 
     static boolean isThrottled(AwsServiceException error) {
         return THROTTLED.contains(codeOf(error)) || reportsThrottling(error);
-    }
-
-    /**
-     * The failure for missing credentials. The SDK reports a metadata service that does not answer for a moment in the same
-     * way as a missing instance profile.
-     */
-    private static KitException withoutCredentials(AwsCall call, SdkException error) {
-        return mentions(error, "Failed to load credentials from IMDS")
-                ? failure(
-                        call,
-                        TRANSIENT,
-                        "no AWS credentials were found, or the instance metadata service did not answer (" + root(error)
-                                + ")",
-                        "nothing if it passes; otherwise attach an instance profile to this instance and enable its"
-                                + " metadata service",
-                        error)
-                : failure(
-                        call,
-                        DENIED,
-                        "this node has no AWS credentials (" + root(error) + ")",
-                        "attach an instance profile to this instance",
-                        error);
     }
 
     private static boolean reportsThrottling(AwsServiceException error) {
@@ -310,11 +286,6 @@ public final class AwsErrors {
                 : message.replaceFirst("\\s*Encoded authorization failure message:.*", "");
     }
 
-    private static boolean mentions(SdkException error, String words) {
-        String message = error.getMessage();
-        return message != null && message.contains(words);
-    }
-
     @SafeVarargs
     private static boolean isAnyOf(Throwable error, Class<? extends Throwable>... types) {
         for (Throwable at = error; at != null; at = at.getCause()) {
@@ -327,7 +298,7 @@ public final class AwsErrors {
         return false;
     }
 
-    private static String root(Throwable error) {
+    static String root(Throwable error) {
         Throwable at = error;
         while (at.getCause() != null) {
             at = at.getCause();

@@ -20,7 +20,7 @@ public final class PreflightFindings {
 
     /**
      * A call that was refused, or whose result is unknown. Throttling says nothing about a restore, and neither does a dry run that was
-     * sent and not answered. If AWS cannot be reached, a restore would fail.
+     * sent and not answered, or a fetch of credentials that did not finish. If AWS cannot be reached, a restore would fail.
      *
      * @param whenRefused the severity if AWS refuses it or cannot be reached
      */
@@ -32,6 +32,7 @@ public final class PreflightFindings {
     private static boolean isUnreachable(KitException e) {
         Optional<Throwable> cause = Optional.ofNullable(e.getCause());
         return cause.filter(it -> it instanceof SdkClientException || it instanceof IOException)
-                .isPresent();
+                        .isPresent()
+                && !CredentialsNotLoaded.isUnfinishedIn(e);
     }
 }

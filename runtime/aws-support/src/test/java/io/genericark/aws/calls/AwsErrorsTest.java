@@ -91,26 +91,6 @@ class AwsErrorsTest {
     }
 
     @Test
-    @DisplayName("missing credentials are reported as such")
-    void noCredentials() {
-        KitException failure = AwsErrors.translate(
-                READ, SdkClientException.create("Unable to load credentials from any of the providers in the chain"));
-        assertThat(failure.kind()).isEqualTo(Kind.DENIED);
-        assertThat(failure.next()).contains("instance profile");
-    }
-
-    @Test
-    @DisplayName("a metadata service that does not answer for a moment is not a missing instance profile")
-    void credentialsAway() {
-        KitException failure = AwsErrors.translate(
-                WRITE,
-                SdkClientException.create("Unable to load credentials from any of the providers in the chain:"
-                        + " [InstanceProfileCredentialsProvider(): Failed to load credentials from IMDS.]"));
-        assertThat(failure.kind()).isEqualTo(Kind.TRANSIENT);
-        assertThat(failure.next()).contains("instance profile").contains("metadata service");
-    }
-
-    @Test
     @DisplayName("AuthFailure with status 400 is about the resource, not about this node's credentials")
     void notYours() {
         KitException failure = AwsErrors.translate(WRITE, answer("AuthFailure", 400));
