@@ -137,6 +137,21 @@ class ProtectionTest extends WithWebService {
     }
 
     @Test
+    void whyHasAWarningThatOnlyTheOwnerHasFoundAndASharedOneOnce() {
+        var loss = Diagnostic.warning(
+                Message.literal("the loss of region-b would cut off 192.168.0.0/16"),
+                Message.literal("their only path passes it"),
+                Message.literal("announce the VIP from each region"));
+        cluster.submit(new Command.ReportPreflight(A, 1, VIP, List.of(loss)));
+
+        assertThat(ark("why web").out())
+                .contains("risk: vip needs attention on node-a: the loss of region-b would cut off 192.168.0.0/16");
+
+        cluster.submit(new Command.ReportPreflight(B, 1, VIP, List.of(loss)));
+        assertThat(ark("why web").out()).containsOnlyOnce("risk: ");
+    }
+
+    @Test
     void aChangedParameterIsNotedUntilItIsApplied() {
         ark("resource set vip vip=10.99.0.22");
 

@@ -131,10 +131,22 @@ public final class NodeFindings {
         return wanted(state, hierarchy)
                 .flatMap(tag -> state.preflights().of(tag, node).stream()
                         .filter(found -> found.severity() == severity)
-                        .map(found -> {
-                            var problem = ClusterProblems.preflight(tag, node, found);
-                            return problem.withAdvice(on(node, found.advice(), problem.advice()));
-                        }));
+                        .map(found -> preflight(tag, node, found)));
+    }
+
+    /** The warnings of a node's preflights that another node has not found. */
+    static Stream<Problem> warningsOnlyOf(ClusterState state, Hierarchy hierarchy, NodeId node, NodeId other) {
+        return wanted(state, hierarchy)
+                .flatMap(tag -> state.preflights().of(tag, node).stream()
+                        .filter(found -> found.severity() == Severity.WARNING)
+                        .filter(found -> state.preflights().of(tag, other).stream()
+                                .noneMatch(also -> also.what().equals(found.what())))
+                        .map(found -> preflight(tag, node, found)));
+    }
+
+    private static Problem preflight(Tag tag, NodeId node, Diagnostic found) {
+        var problem = ClusterProblems.preflight(tag, node, found);
+        return problem.withAdvice(on(node, found.advice(), problem.advice()));
     }
 
     private static Optional<NotProtected> error(

@@ -28,6 +28,8 @@ public record Risk(Kind kind, Message what, Advice advice) {
         DETOUR,
         /** A preflight or a standby check has warned. */
         STANDBY_WARNING,
+        /** A preflight of the owner has warned of something that the standby has not found. */
+        OWNER_WARNING,
         /** No policy names the files of its configuration. */
         FILES_NOT_COMPARED;
 

@@ -94,6 +94,8 @@ final class Risks {
         }
         NodeFindings.wanted(state, hierarchy).forEach(tag -> ofResource(tag, found));
         ofStandby(hierarchy, standby, found);
+        NodeFindings.warningsOnlyOf(state, hierarchy, owner, standby)
+                .forEach(problem -> found.add(new Risk(Kind.OWNER_WARNING, problem.text(), problem.advice())));
         uncompared(hierarchy).ifPresent(found::add);
         found.sort(Comparator.comparing(Risk::kind));
         return found;
