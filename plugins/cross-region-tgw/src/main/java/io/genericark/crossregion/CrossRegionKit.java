@@ -32,6 +32,7 @@ import io.genericark.aws.vip.observe.Purpose;
 import io.genericark.aws.vip.observe.RegionAccess;
 import io.genericark.aws.vip.observe.TopologyObserver;
 import io.genericark.aws.vip.plan.AppliedPlan;
+import io.genericark.aws.vip.plan.PlanFinding;
 import io.genericark.aws.vip.plan.Scope;
 import io.genericark.aws.vip.plan.VipChange;
 import io.genericark.aws.vip.snapshot.Snapshot;
@@ -160,7 +161,7 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
                         AppliedPlan.of(seen.topology(), plan.changes()),
                         access,
                         own(seen).id())
-                .faults(plan.service(), ctx.tag());
+                .faults(plan.service(), ctx.tag(), List.of());
     }
 
     private WalkReport walks(KitContext ctx, CrossRegionSettings settings, Observation seen, Topology topology)
@@ -187,16 +188,20 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
         CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         return examine(ctx, seen -> {
             Examination examination = new Examination(settings, seen);
-            List<Finding> all = new ArrayList<>(examination.missingRoutes());
+            List<PlanFinding> missing = examination.missingRoutes();
+            List<Finding> all =
+                    new ArrayList<>(missing.stream().map(PlanFinding::finding).toList());
             all.addAll(examination.findings(
                     ctx.timeLeft(), trier(settings, CallBounds.of(ctx)), ctx.isPreflightRequested()));
-            all.addAll(ofPaths(ctx, settings, seen));
+            all.addAll(ofPaths(ctx, settings, seen, missing));
             return all;
         });
     }
 
     /** The faults of the paths of named clients, and the clients that would not reach this node without another node's region. */
-    private List<Finding> ofPaths(KitContext ctx, CrossRegionSettings settings, Observation seen) throws KitException {
+    private List<Finding> ofPaths(
+            KitContext ctx, CrossRegionSettings settings, Observation seen, List<PlanFinding> reported)
+            throws KitException {
         boolean areNamed = !settings.clients().equals(Clients.UNSPECIFIED);
         if (!areNamed && !RegionLoss.isPossibleIn(seen.topology())) {
             return List.of();
@@ -206,7 +211,7 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
             return List.of();
         }
         WalkReport walks = walks(ctx, settings, seen, AppliedPlan.of(seen.topology(), plan.changes()));
-        List<Finding> all = new ArrayList<>(areNamed ? walks.faults(plan.service(), ctx.tag()) : List.of());
+        List<Finding> all = new ArrayList<>(areNamed ? walks.faults(plan.service(), ctx.tag(), reported) : List.of());
         all.addAll(walks.regionLosses(own(seen)));
         return all;
     }

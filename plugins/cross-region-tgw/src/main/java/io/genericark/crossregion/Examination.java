@@ -34,12 +34,11 @@ record Examination(CrossRegionSettings wanted, Observation seen) {
     }
 
     /** The tables and zones from which a restore would not route the VIPs here. */
-    List<Preflight.Finding> missingRoutes() throws KitException {
+    List<PlanFinding> missingRoutes() throws KitException {
         return seen.own().isEmpty()
                 ? List.of()
                 : Decision.of(wanted, seen, seen.own().get()).plan().findings().stream()
                         .filter(finding -> finding.kind() == Kind.MISSING || finding.kind() == Kind.ZONE)
-                        .map(PlanFinding::finding)
                         .toList();
     }
 

@@ -123,7 +123,7 @@ record RegionClients(
             return List.of();
         }
         ReachabilityCheck after = walk(AppliedPlan.of(seen.topology(), made), own.id(), vip);
-        if (after.isGood()) {
+        if (after.isGood() && after.failures().isEmpty()) { // an isolated network may be served now
             return List.of();
         }
         Set<Source> served = served(vip);

@@ -7,10 +7,12 @@ import io.genericark.api.Traceable.Verdict;
 import io.genericark.aws.ServiceState;
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
+import io.genericark.aws.vip.plan.PlanFinding;
 import io.genericark.aws.vip.topology.AccessRules;
 import io.genericark.aws.vip.topology.Eni;
 import io.genericark.aws.vip.topology.Topology;
 import io.genericark.aws.vip.topology.TopologyIndex;
+import io.genericark.aws.vip.walk.Announcements;
 import io.genericark.aws.vip.walk.PacketPath;
 import io.genericark.aws.vip.walk.PacketPath.Direction;
 import io.genericark.aws.vip.walk.ReachabilityCheck;
@@ -19,7 +21,9 @@ import io.genericark.aws.vip.walk.Source;
 import io.genericark.aws.vip.walk.Verdict.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -68,7 +72,7 @@ record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules a
             case ARRIVES, EXPOSED -> Verdict.REACHES_THIS_NODE;
             case REACHES_ANOTHER -> Verdict.REACHES_ANOTHER;
             case UNKNOWN -> Verdict.UNKNOWN;
-            case LOOP, BLACKHOLE, LEAVES, BLOCKED -> Verdict.LOST;
+            case LOOP, BLACKHOLE, LEAVES, BLOCKED, ISOLATED -> Verdict.LOST;
         };
     }
 
@@ -78,10 +82,23 @@ record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules a
      * transit gateway misroutes.
      *
      * @param here whether the VIPs are on this node now
+     * @param reported findings of the plan; the paths that wait for a route that one of them withholds are left out
      */
-    List<Preflight.Finding> faults(ServiceState here, String tag) {
+    List<Preflight.Finding> faults(ServiceState here, String tag, List<PlanFinding> reported) {
         TopologyIndex index = new TopologyIndex(topology);
-        return faults((path, vip) -> isAsked(index, path.source(), vip) || isLostInGateway(index, path), here, tag);
+        return faults(
+                (path, vip) -> (isAsked(index, path.source(), vip) || isLostInGateway(index, path))
+                        && !isExplained(path, vip, reported),
+                here,
+                tag);
+    }
+
+    private static boolean isExplained(PacketPath path, CidrBlock vip, List<PlanFinding> reported) {
+        return path.direction() == Direction.TO_VIP
+                && path.wrong().stream()
+                        .map(table -> new PlanFinding.WithheldRoute(vip, table))
+                        .anyMatch(route ->
+                                reported.stream().anyMatch(it -> it.withheld().contains(route)));
     }
 
     /** A warning for each other node's region on which clients outside it depend. */
@@ -114,16 +131,15 @@ record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules a
         List<Preflight.Finding> faults = new ArrayList<>();
         for (CidrBlock vip : settings.vips()) {
             Set<Source> lost = new HashSet<>();
+            Map<Cause, List<Source>> byCause = new LinkedHashMap<>();
             for (PacketPath path : ways(vip)) {
                 if (isAsked.test(path, vip) && isFault(path) && lost.add(path.source())) {
-                    // a route to this node would cut the clients off from the one that has the VIP
-                    boolean isPremature = here != ServiceState.IN_SERVICE
-                            && (path.direction() == Direction.TO_VIP
-                                    || path.verdict().kind() == Kind.BLOCKED)
-                            && path.wrong().isPresent();
-                    faults.add(fault(vip, path, isPremature ? "ark vip verify " + tag : next(path)));
+                    String next = isPremature(path, vip, here) ? "ark vip verify " + tag : next(path);
+                    byCause.computeIfAbsent(Cause.of(path, next), _ -> new ArrayList<>())
+                            .add(path.source());
                 }
             }
+            byCause.forEach((cause, sources) -> faults.add(fault(vip, cause, sources)));
         }
         access.unread()
                 .forEach(unread -> faults.add(new Preflight.Finding(
@@ -134,8 +150,28 @@ record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules a
         return faults;
     }
 
+    /** Sources whose paths fail alike share a finding. */
+    private record Cause(Direction direction, String why, String next) {
+        static Cause of(PacketPath path, String next) {
+            String wrong =
+                    path.wrong().map(table -> " (first wrong: " + table + ")").orElse("");
+            return new Cause(path.direction(), path.verdict().reason() + wrong, next);
+        }
+    }
+
+    /**
+     * Whether a standby must keep a command to itself. A route to it would cut the clients off from the node that has the VIP, and a
+     * prefix for its region would conflict with the one that is advised for that node's.
+     */
+    private boolean isPremature(PacketPath path, CidrBlock vip, ServiceState here) {
+        boolean isRoute = path.wrong().isPresent()
+                && (path.direction() == Direction.TO_VIP || path.verdict().kind() == Kind.BLOCKED);
+        return here != ServiceState.IN_SERVICE
+                && (isRoute || Announcements.lacksSharedPrefix(vip, path.source(), access));
+    }
+
     private boolean isFault(PacketPath path) {
-        return path.verdict().isFailure()
+        return (path.verdict().isFailure() && path.verdict().kind() != Kind.ISOLATED)
                 || (path.source() instanceof Source.NotFound
                         && topology.unread().isEmpty());
     }
@@ -156,18 +192,17 @@ record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules a
                                 .anyMatch(route -> route.destination().isOf(vip)));
     }
 
-    private static Preflight.Finding fault(CidrBlock vip, PacketPath path, String next) {
-        String where = path.source() + " in " + path.source().place().region();
+    private static Preflight.Finding fault(CidrBlock vip, Cause cause, List<Source> sources) {
+        String where = sources.stream()
+                .map(source -> source + " in " + source.place().region())
+                .collect(Collectors.joining(", "));
         return new Preflight.Finding(
                 Preflight.Severity.WARNING,
-                path.direction() == Direction.TO_VIP
+                cause.direction() == Direction.TO_VIP
                         ? vip + " does not arrive from " + where
                         : "replies from " + vip + " do not reach " + where,
-                path.verdict().reason()
-                        + path.wrong()
-                                .map(table -> " (first wrong: " + table + ")")
-                                .orElse(""),
-                next);
+                cause.why(),
+                cause.next());
     }
 
     private static String next(PacketPath path) {
@@ -178,8 +213,7 @@ record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules a
             case UNKNOWN -> "announce these addresses to the transit gateway, or correct the parameter clients";
             case BLOCKED ->
                 "allow the traffic in an earlier rule of that network ACL, or route both directions through that firewall";
-            case BLACKHOLE -> "nothing if these clients must stay out; otherwise correct the route there yourself";
-            case LOOP, LEAVES, REACHES_ANOTHER, ARRIVES, EXPOSED ->
+            case LOOP, BLACKHOLE, LEAVES, REACHES_ANOTHER, ARRIVES, EXPOSED, ISOLATED ->
                 "correct the route there yourself; this kit must not write it";
         };
     }

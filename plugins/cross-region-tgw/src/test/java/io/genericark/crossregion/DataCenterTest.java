@@ -66,8 +66,42 @@ final class DataCenterTest extends KitOnSampleNet {
         aws.sim().faults().add(Fault.on(net.a.region().name(), Fault.ANY).denied());
 
         assertThat(WalkText.verdicts(verify(on(net.b), net.b)))
-                .contains("BLOCKED")
-                .doesNotContain(ALLOW);
+                .containsPattern("unknown from .* by Direct Connect.*check again when that transit gateway can be read")
+                .doesNotContain(ALLOW, "BLOCKED");
+        Run run = on(net.b);
+        assertThat(run.kit().deepPreflight(run.ctx()))
+                .noneMatch(finding -> finding.next().contains("network ACL"));
+    }
+
+    @Test
+    @DisplayName("a second gateway is no way around the first region while it is unknown who has its prefix")
+    void secondGatewayUnknown() throws KitException {
+        net.b.gateway().directConnect(List.of("10.11.0.0/16"), CENTER);
+        aws.sim().faults().add(Fault.on(net.c.region().name(), Fault.ANY).denied());
+
+        assertThat(verified())
+                .containsPattern("unknown from .* by Direct Connect")
+                .contains("the loss of " + net.a.region().name() + " would cut off " + CENTER);
+    }
+
+    @Test
+    @DisplayName("the prefix of a shared gateway is advised for the owner's region, and a standby advises no other")
+    void prefixForOwner() throws KitException {
+        ExternalAttachment shared = net.a.gateway().directConnect(List.of("10.10.0.0/16"), "172.20.0.0/16");
+        net.b.gateway().sameDirectConnectAs(shared, List.of("10.11.0.0/16"));
+
+        for (Corner owner : List.of(net.b, net.a)) {
+            Run run = on(owner);
+            run.restore();
+
+            assertThat(WalkText.verdicts(verify(run, owner)).lines().filter(line -> line.contains(ALLOW)))
+                    .singleElement()
+                    .asString()
+                    .contains("--region " + owner.region().name());
+        }
+        assertThat(problems(on(net.b, "clients=172.20.0.0/16")))
+                .anyMatch(problem -> problem.contains("not announced"))
+                .noneMatch(problem -> problem.contains(ALLOW));
     }
 
     @Test

@@ -322,7 +322,9 @@ class FirewallsTest {
                 .forEach(table -> withoutRoutes.without(table, CidrBlock.parse("10.0.0.0/8")));
 
         for (Sketch sketch : List.of(Designs.segments(), withoutRoutes)) {
-            assertThat(walk(sketch, "eni-a").from(List.of("vpc-dev")).ways())
+            assertThat(walk(sketch, "eni-a", "10.20.0.0/16")
+                            .from(List.of("vpc-dev"))
+                            .ways())
                     .hasSize(2)
                     .allSatisfy(path -> {
                         assertThat(path.verdict().isFailure()).isTrue();

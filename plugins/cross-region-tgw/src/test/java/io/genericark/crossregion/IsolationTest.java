@@ -167,7 +167,7 @@ class IsolationTest {
         assertThat(move.from("vpc-sandbox").verdict().kind()).isEqualTo(Kind.EXPOSED);
         assertThat(move.from("vpc-sandbox").verdict().next()).containsExactly(BLACKHOLE);
         assertThat(move.plan().findings()).extracting(PlanFinding::kind).containsExactly(PlanFinding.Kind.EXPOSED);
-        assertThat(closed.from("vpc-sandbox").verdict().kind()).isEqualTo(Kind.BLACKHOLE);
+        assertThat(closed.from("vpc-sandbox").verdict().kind()).isEqualTo(Kind.ISOLATED);
         assertThat(closed.from("vpc-dev").verdict().kind()).isEqualTo(Kind.ARRIVES);
         assertThat(closed.findings()).isEmpty();
     }

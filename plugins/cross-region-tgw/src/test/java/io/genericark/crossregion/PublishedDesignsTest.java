@@ -132,6 +132,52 @@ final class PublishedDesignsTest extends KitOnSampleNet {
     }
 
     @Test
+    @DisplayName("behind central egress an isolated VPC gets one line and is no failure, unless clients names it")
+    void isolatedStaysOut() throws KitException {
+        List<Egress> regions = twoRegionsWithEgress();
+        Corner owner = regions.getFirst().node();
+        Run run = on(owner, CREATE, REGIONS);
+        run.restore();
+
+        var walk = verify(run, owner);
+        String text = WalkText.verdicts(walk);
+        assertThat(walk.isGood()).as(text).isTrue();
+        assertThat(text).contains("8 of 8 paths work.");
+        for (Egress region : regions) {
+            String dev = region.dev().vpc().id().value();
+            assertThat(text.lines().filter(line -> line.contains(dev)))
+                    .singleElement()
+                    .asString()
+                    .contains("is isolated and stays out", "parameter clients");
+            assertThat(walk.from(List.of(dev)).isGood()).isFalse();
+            assertThat(run.kit().deepPreflight(run.ctx()))
+                    .noneMatch(finding -> finding.what().contains(dev));
+        }
+        Run named = on(owner, CREATE, REGIONS, "clients=10.0.0.0/14");
+        assertThat(verify(named, owner).isGood()).isFalse();
+        assertThat(problems(named))
+                .anyMatch(it -> it.contains(
+                        "does not arrive from " + regions.getFirst().dev().vpc().id()));
+    }
+
+    @Test
+    @DisplayName("a route that is withheld is one problem, however many VPCs wait for it")
+    void withheldOnce() throws KitException {
+        SharedNat net = sharedNat();
+        Spoke other = Spoke.of(net.node().gateway(), 5);
+        net.ofDev().blackhole(net.nodes().block());
+        Run run = on(net.node(), CREATE, "ports=80");
+        run.restore();
+
+        assertThat(problems(run)).singleElement().asString().contains("it would admit");
+        assertThat(run.kit().deepPreflight(run.ctx()))
+                .filteredOn(finding -> finding.next().contains(blackhole(net.ofDev())))
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.what())
+                        .contains(net.app().vpc().id().value(), other.vpc().id().value()));
+    }
+
+    @Test
     @DisplayName(
             "without create-missing, the warnings and the walk blame the gateways' two tables, and print each command once")
     void centralEgressWithoutCreation() throws KitException {

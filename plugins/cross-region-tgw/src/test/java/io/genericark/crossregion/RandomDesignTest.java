@@ -377,7 +377,10 @@ class RandomDesignTest {
 
         private void verifyAgrees(String silent, PacketOracle oracle) {
             ReachabilityCheck walk = ReachabilityCheck.of(view(world, withoutRole, silent), owner.id(), vip);
-            assertThat(!walk.isGood() || (withoutRole.isEmpty() && silent.isEmpty()))
+            boolean isUnreadKeptOut = walk.ways().stream()
+                    .anyMatch(path -> path.source() instanceof Source.Attached
+                            && path.verdict().kind() == Verdict.Kind.ISOLATED);
+            assertThat(!walk.isGood() || ((withoutRole.isEmpty() || isUnreadKeptOut) && silent.isEmpty()))
                     .as("good, although parts were not read")
                     .isTrue();
             for (PacketPath path : walk.ways()) {

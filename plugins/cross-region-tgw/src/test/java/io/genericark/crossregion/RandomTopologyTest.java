@@ -90,7 +90,7 @@ class RandomTopologyTest {
                     .changes()
                     .size();
         }
-        assertThat(verdicts).containsAll(EnumSet.complementOf(EnumSet.of(Verdict.Kind.BLOCKED)));
+        assertThat(verdicts).containsAll(EnumSet.complementOf(EnumSet.of(Verdict.Kind.BLOCKED, Verdict.Kind.ISOLATED)));
         assertThat(changes).isGreaterThan(200);
     }
 
@@ -325,9 +325,9 @@ class RandomTopologyTest {
                                 || path.verdict().reason().contains("stateful"))) {
                     continue; // the oracle neither guesses an appliance's exit nor compares directions
                 }
-                assertThat(end(path.verdict().kind()))
+                assertThat(ends(path.verdict().kind()))
                         .as("%s %s: %s, may end %s", path.direction(), path.source(), path.verdict(), ends)
-                        .isEqualTo(ends.iterator().next());
+                        .contains(ends.iterator().next());
             }
         }
 
@@ -342,15 +342,16 @@ class RandomTopologyTest {
                     .orElseThrow();
         }
 
-        private static End end(Verdict.Kind kind) {
+        private static Set<End> ends(Verdict.Kind kind) {
             return switch (kind) {
                 case BLOCKED -> throw new AssertionError("there are no filters in these topologies");
-                case LOOP -> End.LOOP;
-                case BLACKHOLE -> End.LOST;
-                case LEAVES -> End.LEAVES;
-                case REACHES_ANOTHER -> End.OTHER;
-                case UNKNOWN -> End.UNKNOWN;
-                case ARRIVES, EXPOSED -> End.OWNER;
+                case LOOP -> Set.of(End.LOOP);
+                case BLACKHOLE -> Set.of(End.LOST);
+                case LEAVES -> Set.of(End.LEAVES);
+                case REACHES_ANOTHER -> Set.of(End.OTHER);
+                case UNKNOWN -> Set.of(End.UNKNOWN);
+                case ARRIVES, EXPOSED -> Set.of(End.OWNER);
+                case ISOLATED -> Set.of(End.LOST, End.LEAVES);
             };
         }
     }

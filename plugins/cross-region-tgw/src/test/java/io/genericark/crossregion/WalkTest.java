@@ -89,7 +89,7 @@ class WalkTest {
         assertThat(walk.ways())
                 .filteredOn(w -> w.direction() == Direction.TO_VIP)
                 .extracting(w -> w.verdict().kind())
-                .containsAll(EnumSet.complementOf(EnumSet.of(Kind.BLOCKED, Kind.EXPOSED)));
+                .containsAll(EnumSet.complementOf(EnumSet.of(Kind.BLOCKED, Kind.EXPOSED, Kind.ISOLATED)));
         Golden.check("walk-verdicts.txt", WalkText.verdicts(walk));
         Golden.check("walk-verdicts.mmd", Mermaid.of(Picture.of(walk)));
         Golden.check("walk-verdicts.dot", Dot.of(Picture.of(walk)));

@@ -53,7 +53,9 @@ record VipDiagram(String tag, long ageMillis, Message problem, List<Row> paths) 
 
     static List<Row> ofWalks(List<ReachabilityCheck> walks, NodeId owner) {
         return merged(walks.stream()
-                .flatMap(walk -> walk.ways().stream().map(path -> row(walk, path, owner)))
+                .flatMap(walk -> walk.ways().stream()
+                        .filter(path -> path.verdict().kind() != Verdict.Kind.ISOLATED)
+                        .map(path -> row(walk, path, owner)))
                 .filter(row -> row.direction() == PacketPath.Direction.TO_VIP || row.result() == Result.LOST));
     }
 

@@ -6,6 +6,7 @@ import io.genericark.aws.vip.topology.RouteTable;
 import io.genericark.aws.vip.topology.TableId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The findings about tables that have no route for a VIP, and get none. */
@@ -32,12 +33,13 @@ final class MissingRouteFindings {
             List<TableId> admitted = shared.stream()
                     .flatMap(table -> plan.admittedBy(table).stream())
                     .toList();
-            add(
-                    " gets no route in ",
-                    shared,
-                    "it would admit " + plan.rules().isolation().networksOf(admitted)
-                            + ", which cannot reach the own address of " + owner + " that way",
-                    "add a blackhole for the VIP to the gateway's table of that network; `ark vip verify` prints the command");
+            finding(
+                            " gets no route in ",
+                            shared,
+                            "it would admit " + plan.rules().isolation().networksOf(admitted)
+                                    + ", which cannot reach the own address of " + owner + " that way",
+                            "add a blackhole for the VIP to the gateway's table of that network; `ark vip verify` prints the command")
+                    .ifPresent(it -> all.add(it.withholding(plan.vip(), shared)));
             add(
                     " gets no route in ",
                     tables(table -> isLost(table)
@@ -58,9 +60,13 @@ final class MissingRouteFindings {
     }
 
     private void add(String what, List<TableId> tables, String why, String next) {
-        if (!tables.isEmpty()) {
-            all.add(PlanFinding.of(Kind.MISSING, plan.vip() + what + Findings.tables(tables), why, next));
-        }
+        finding(what, tables, why, next).ifPresent(all::add);
+    }
+
+    private Optional<PlanFinding> finding(String what, List<TableId> tables, String why, String next) {
+        return tables.isEmpty()
+                ? Optional.empty()
+                : Optional.of(PlanFinding.of(Kind.MISSING, plan.vip() + what + Findings.tables(tables), why, next));
     }
 
     private List<TableId> tables(Predicate<TableId> wanted) {

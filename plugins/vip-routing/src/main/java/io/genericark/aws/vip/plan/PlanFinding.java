@@ -1,14 +1,32 @@
 package io.genericark.aws.vip.plan;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.vip.topology.TableId;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Something that the plan does not change, or that prevents a plan. */
+/**
+ * Something that the plan does not change, or that prevents a plan.
+ *
+ * @param withheld the routes whose absence it explains
+ */
 public record PlanFinding(
         Kind kind,
-        @JsonUnwrapped @JsonIgnoreProperties("severity") Finding finding) {
+        @JsonUnwrapped @JsonIgnoreProperties("severity") Finding finding,
+        @JsonIgnore Set<WithheldRoute> withheld) {
+
+    /** A route that is not created, because it would admit an isolated network. */
+    public record WithheldRoute(CidrBlock vip, TableId table) {}
+
+    public PlanFinding {
+        withheld = Set.copyOf(withheld);
+    }
 
     /** What a finding is about. */
     public enum Kind {
@@ -41,7 +59,14 @@ public record PlanFinding(
             case OBSTACLE, DOWN -> Severity.ERROR;
             case FOREIGN, AMBIGUOUS, MISSING, NO_WAY, DETOUR, EXPOSED, WAITING, UNREAD, ZONE -> Severity.WARNING;
         };
-        return new PlanFinding(kind, new Finding(severity, what, why, next));
+        return new PlanFinding(kind, new Finding(severity, what, why, next), Set.of());
+    }
+
+    PlanFinding withholding(CidrBlock vip, List<TableId> tables) {
+        return new PlanFinding(
+                kind,
+                finding,
+                tables.stream().map(table -> new WithheldRoute(vip, table)).collect(Collectors.toSet()));
     }
 
     /** Whether it prevents the VIP from being routed to the node. */

@@ -3,6 +3,7 @@ package io.genericark.aws.vip.walk;
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.topology.AccessRules;
 import io.genericark.aws.vip.topology.Attachment;
+import io.genericark.aws.vip.topology.Eni;
 import io.genericark.aws.vip.topology.TopologyIndex;
 import java.util.Comparator;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Whether a network outside AWS can learn a route to the VIP, and what it must do that AWS cannot see. Pure. */
-final class Announcements {
+public final class Announcements {
     private Announcements() {}
 
     /**
@@ -41,9 +42,9 @@ final class Announcements {
                                 outside.network()));
     }
 
-    static Verdict of(CidrBlock vip, Source.OnPremises source, AccessRules rules, TopologyIndex index) {
+    static Verdict of(CidrBlock vip, Source.OnPremises source, AccessRules rules, TopologyIndex index, Eni owner) {
         return switch (source.attachment().kind()) {
-            case DIRECT_CONNECT -> byDirectConnect(vip, source, rules, index);
+            case DIRECT_CONNECT -> byDirectConnect(vip, source, rules, index, owner);
             case VPN ->
                 Verdict.passes(List.of("the other side routes " + vip
                         + " into the VPN, by BGP or by a static route, and its firewalls let it pass"));
@@ -51,54 +52,87 @@ final class Announcements {
         };
     }
 
+    /** Whether a source's Direct Connect association was read, and has no prefix with the VIP. */
+    static boolean lacksPrefix(CidrBlock vip, Source source, AccessRules rules) {
+        return associationOf(source, rules)
+                .filter(association -> prefixOf(vip, association).isEmpty())
+                .isPresent();
+    }
+
+    /** Whether a source lacks a prefix that several transit gateways could get. The advice then depends on the owner. */
+    public static boolean lacksSharedPrefix(CidrBlock vip, Source source, AccessRules rules) {
+        return lacksPrefix(vip, source, rules)
+                && associationOf(source, rules).stream()
+                        .anyMatch(own -> rules.directConnect().stream()
+                                .anyMatch(other -> other.gateway().equals(own.gateway())
+                                        && !other.tgw().equals(own.tgw())));
+    }
+
+    private static Optional<AccessRules.DirectConnectAssociation> associationOf(Source source, AccessRules rules) {
+        return rules.directConnect().stream()
+                .filter(association -> source instanceof Source.OnPremises outside
+                        && association.tgw().equals(outside.attachment().tgw())
+                        && association.gateway().equals(outside.attachment().resource()))
+                .findFirst();
+    }
+
+    private static Optional<CidrBlock> prefixOf(CidrBlock vip, AccessRules.DirectConnectAssociation association) {
+        return association.allowedPrefixes().stream()
+                .filter(prefix -> prefix.contains(vip))
+                .max(Comparator.comparingInt(CidrBlock::prefix));
+    }
+
     private static Verdict byDirectConnect(
-            CidrBlock vip, Source.OnPremises source, AccessRules rules, TopologyIndex index) {
-        Attachment.End attachment = source.attachment();
-        String gateway = "the Direct Connect gateway " + attachment.resource();
+            CidrBlock vip, Source.OnPremises source, AccessRules rules, TopologyIndex index, Eni owner) {
+        String gateway = "the Direct Connect gateway " + source.attachment().resource();
         String region = source.place().region();
-        for (AccessRules.DirectConnectAssociation association : rules.directConnect()) {
-            if (association.tgw().equals(attachment.tgw())
-                    && association.gateway().equals(attachment.resource())) {
-                return association.allowedPrefixes().stream()
-                        .filter(prefix -> prefix.contains(vip))
-                        .max(Comparator.comparingInt(CidrBlock::prefix))
-                        .map(Announcements::accepts)
-                        .orElse(unannounced(vip, association, rules, index));
-            }
+        Optional<AccessRules.DirectConnectAssociation> association = associationOf(source, rules);
+        if (association.isEmpty()) {
+            return new Verdict(Verdict.Kind.UNKNOWN, rules.missing(AccessRules.Kind.ALLOWED_PREFIXES, gateway, region));
         }
-        return new Verdict(Verdict.Kind.UNKNOWN, rules.missing(AccessRules.Kind.ALLOWED_PREFIXES, gateway, region));
+        return prefixOf(vip, association.get())
+                .map(Announcements::accepts)
+                .orElse(unannounced(vip, association.get(), rules, index, owner));
     }
 
     private static Verdict unannounced(
-            CidrBlock vip, AccessRules.DirectConnectAssociation association, AccessRules rules, TopologyIndex index) {
+            CidrBlock vip,
+            AccessRules.DirectConnectAssociation association,
+            AccessRules rules,
+            TopologyIndex index,
+            Eni owner) {
         String reason = "no allowed prefix of the Direct Connect gateway " + association.gateway() + " contains " + vip;
         if (mayBeShared(association, rules, index)) {
-            return Verdict.blocked(
+            return new Verdict(
+                    Verdict.Kind.UNKNOWN,
                     reason + " for " + association.tgw()
-                            + "; a transit gateway that was not read may have that prefix,"
-                            + " and AWS allows it for only one",
-                    List.of());
+                            + "; a transit gateway that was not read may have that prefix, and AWS allows it for only one,"
+                            + " so check again when that transit gateway can be read");
         }
-        List<AccessRules.DirectConnectAssociation> candidates = associationsOf(association.gateway(), rules, index);
+        List<AccessRules.DirectConnectAssociation> candidates =
+                associationsOf(association.gateway(), rules, index, owner);
         AccessRules.DirectConnectAssociation chosen = candidates.getFirst();
         String shared = candidates.size() == 1
                 ? ""
-                : "; AWS allows that prefix for only one of its transit gateways, such as " + chosen.tgw()
-                        + " (see docs/guides/on-premises-regions.md)";
+                : "; AWS allows that prefix for only one of its transit gateways (see docs/guides/on-premises-regions.md)";
         return Verdict.blocked(
                 reason + ", so it is not announced" + shared,
                 List.of(AwsCommands.allowPrefix(regionOf(chosen, index), chosen.id(), vip)));
     }
 
-    /** Those in a node's region come first. The order is the same for every source and owner, so that all get the same command. */
+    /**
+     * Those in the owner's region come first, so that its clients do not depend on a second region; then those in another node's. The
+     * order is the same for every source, so that all get the same command.
+     */
     private static List<AccessRules.DirectConnectAssociation> associationsOf(
-            String gateway, AccessRules rules, TopologyIndex index) {
+            String gateway, AccessRules rules, TopologyIndex index, Eni owner) {
         List<String> nodeRegions = RegionLoss.nodeRegions(index.topology());
         return rules.directConnect().stream()
                 .filter(it ->
                         it.gateway().equals(gateway) && index.tgw(it.tgw()).isPresent())
-                .sorted(Comparator.comparing(
-                                (AccessRules.DirectConnectAssociation it) -> !nodeRegions.contains(regionOf(it, index)))
+                .sorted(Comparator.comparing((AccessRules.DirectConnectAssociation it) ->
+                                !regionOf(it, index).equals(owner.place().region()))
+                        .thenComparing(it -> !nodeRegions.contains(regionOf(it, index)))
                         .thenComparing(AccessRules.DirectConnectAssociation::tgw))
                 .toList();
     }

@@ -7,7 +7,6 @@ import io.genericark.aws.vip.topology.AccessRules;
 import io.genericark.aws.vip.topology.Attachment;
 import io.genericark.aws.vip.topology.Eni;
 import io.genericark.aws.vip.topology.Firewalls;
-import io.genericark.aws.vip.topology.PortRange;
 import io.genericark.aws.vip.topology.SubnetId;
 import io.genericark.aws.vip.topology.TableId;
 import io.genericark.aws.vip.topology.TopologyIndex;
@@ -41,24 +40,26 @@ final class PacketPaths {
     private final Isolation isolation;
     private final Predicate<TableId> isExposed;
     private final Fixes fixes;
+    private final boolean areNamed;
+    private final List<Isolation> ofOtherNodes;
 
     PacketPaths(
-            TopologyIndex index,
-            AccessRules rules,
-            Eni owner,
-            CidrBlock vip,
-            List<PortRange> ports,
-            Set<TableId> listed) {
+            TopologyIndex index, AccessRules rules, Eni owner, CidrBlock vip, Clients clients, Set<TableId> listed) {
         this.index = index;
         this.rules = rules;
         this.owner = owner;
         this.vip = vip;
         ideal = new UnrestrictedRoutes(index, owner, vip);
-        filters = new PacketFilters(rules, owner, vip, ports);
+        filters = new PacketFilters(rules, owner, vip, clients.ports());
+        areNamed = !clients.blocks().isEmpty();
         flat = new Firewalls(index).isFlat();
         isolation = new Isolation(index, owner, vip, listed);
         isExposed = isolation.exposureIn(index);
         fixes = new Fixes(index, isolation, vip);
+        ofOtherNodes = index.topology().enis().stream()
+                .filter(eni -> eni.node().isPresent() && !eni.equals(owner))
+                .map(eni -> new Isolation(index, eni, vip, listed))
+                .toList();
     }
 
     /**
@@ -69,7 +70,30 @@ final class PacketPaths {
      */
     private record Requests(PacketPath path, Optional<Inspection> inspection, Function<TopologyIndex, Ended> walk) {}
 
+    /** The path there and back. A source that stays out by design has only the first. */
     List<PacketPath> of(Source source) {
+        List<PacketPath> paths = walked(source);
+        return isolated(paths.getFirst()).map(List::of).orElse(paths);
+    }
+
+    /** A network that reaches another node is a client, which this owner would cut off. */
+    private Optional<PacketPath> isolated(PacketPath requests) {
+        Kind end = requests.verdict().kind();
+        return barrier(requests.hops())
+                .filter(_ -> !areNamed && (end == Kind.BLACKHOLE || end == Kind.LEAVES))
+                .filter(_ -> ofOtherNodes.stream()
+                        .allMatch(other -> other.barrier(
+                                        requests.hops().getFirst().table())
+                                .isPresent()))
+                .map(barrier -> new Verdict(
+                        Kind.ISOLATED,
+                        "it is isolated and stays out, as " + barrier + " for the node's own address;"
+                                + " if it should reach the VIP, name its addresses in the parameter clients"))
+                .map(verdict -> new PacketPath(
+                        requests.source(), Direction.TO_VIP, requests.hops(), verdict, Optional.empty()));
+    }
+
+    private List<PacketPath> walked(Source source) {
         return switch (source) {
             case Source.InVpc inVpc -> {
                 Requests requests = there(
@@ -80,8 +104,8 @@ final class PacketPaths {
                 Attachment.End by = outside.attachment();
                 Requests requests = there(
                         source,
-                        walker -> exposure(
-                                walker.from(by.tgw(), by.id()).and(Announcements.of(vip, outside, rules, index))));
+                        walker -> exposure(walker.from(by.tgw(), by.id())
+                                .and(Announcements.of(vip, outside, rules, index, owner))));
                 yield List.of(requests.path(), back(outside, requests));
             }
             case Source.Attached attached ->

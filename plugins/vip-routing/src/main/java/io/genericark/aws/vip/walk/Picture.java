@@ -86,7 +86,7 @@ public record Picture(String title, List<Node> nodes, List<Edge> edges) {
             String reason = path.verdict().reason();
             return switch (path.verdict().kind()) {
                 case ARRIVES -> node("end " + reason, Shape.OWNER, "", reason);
-                case UNKNOWN, EXPOSED -> node("end " + reason, Shape.UNKNOWN, "", reason);
+                case UNKNOWN, EXPOSED, ISOLATED -> node("end " + reason, Shape.UNKNOWN, "", reason);
                 case LOOP, BLACKHOLE, LEAVES, REACHES_ANOTHER, BLOCKED -> node("end " + reason, Shape.LOST, "", reason);
             };
         }

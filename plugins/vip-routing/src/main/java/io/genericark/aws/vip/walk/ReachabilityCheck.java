@@ -63,7 +63,7 @@ public record ReachabilityCheck(
         Eni eni = index.eni(owner)
                 .orElseThrow(() ->
                         new IllegalArgumentException("interface " + owner + " was not found; specify an existing one"));
-        PacketPaths paths = new PacketPaths(index, rules, eni, vip, clients.ports(), scope.include());
+        PacketPaths paths = new PacketPaths(index, rules, eni, vip, clients, scope.include());
         Sources sources = new Sources(index, eni, vip, clients);
         return new ReachabilityCheck(
                 vip,
@@ -129,8 +129,9 @@ public record ReachabilityCheck(
                 .toList();
     }
 
-    /** Whether every packet arrives, there and back, and none comes from an isolated network. */
+    /** Whether every packet arrives, there and back, but for those of isolated networks, which stay out. These alone are not good. */
     public boolean isGood() {
-        return ways.stream().allMatch(path -> path.verdict().kind() == Kind.ARRIVES);
+        Set<Kind> kinds = ways.stream().map(path -> path.verdict().kind()).collect(Collectors.toSet());
+        return Set.of(Kind.ARRIVES, Kind.ISOLATED).containsAll(kinds) && !kinds.equals(Set.of(Kind.ISOLATED));
     }
 }

@@ -3,6 +3,7 @@ package io.genericark.aws.vip.walk;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.plan.AppliedPlan;
@@ -63,7 +64,7 @@ public record RegionLoss(String region, List<Source> clients) {
                 AppliedPlan.of(topology, takeover.changes()), rules, survivor.id(), vip, clients, scope);
         return nodeRegions(topology).stream()
                 .filter(region -> !region.equals(survivor.place().region()))
-                .map(region -> new RegionLoss(region, lostWith(region, walk)))
+                .map(region -> new RegionLoss(region, lostWith(region, walk, rules)))
                 .filter(loss -> !loss.clients().isEmpty())
                 .toList();
     }
@@ -77,8 +78,11 @@ public record RegionLoss(String region, List<Source> clients) {
                 .toList();
     }
 
-    private static List<Source> lostWith(String region, ReachabilityCheck walk) {
-        Set<Source> served = walk.served();
+    private static List<Source> lostWith(String region, ReachabilityCheck walk, AccessRules rules) {
+        // if a link without the VIP's prefix works at all, it is by way of another transit gateway
+        Set<Source> served = walk.served().stream()
+                .filter(source -> !Announcements.lacksPrefix(walk.vip(), source, rules))
+                .collect(toSet());
         List<Source> dependent = walk.ways().stream()
                 .filter(path ->
                         path.hops().stream().anyMatch(hop -> hop.region().equals(region)))

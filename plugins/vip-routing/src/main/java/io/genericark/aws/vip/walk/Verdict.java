@@ -28,7 +28,9 @@ public record Verdict(Kind kind, String reason, List<String> next, List<String> 
         /** Continues through something that could not be read. */
         UNKNOWN,
         /** Reaches the active node or, on the return path, the client's network. */
-        ARRIVES
+        ARRIVES,
+        /** Does not arrive, by design: the source is isolated from every node's own address, and is not named as a client. */
+        ISOLATED
     }
 
     public Verdict {
@@ -50,7 +52,7 @@ public record Verdict(Kind kind, String reason, List<String> next, List<String> 
         return new Verdict(Kind.ARRIVES, "", List.of(), conditions);
     }
 
-    /** Whether the packet is known not to arrive. */
+    /** Whether the packet is known not to arrive. That is a fault unless its source is {@link Kind#ISOLATED}. */
     public boolean isFailure() {
         return kind != Kind.ARRIVES && kind != Kind.UNKNOWN && kind != Kind.EXPOSED;
     }

@@ -25,7 +25,7 @@ public final class WalkText {
         for (PathGroup group : PathGroup.of(walk.ways())) {
             PacketPath first = group.first();
             text.append(head(first, group.sources(), group.reason()));
-            if (first.verdict().kind() != Kind.ARRIVES) {
+            if (first.verdict().kind() != Kind.ARRIVES && first.verdict().kind() != Kind.ISOLATED) {
                 text.append(hops(first));
             }
             List<String> fresh = first.verdict().next().stream()
@@ -71,7 +71,10 @@ public final class WalkText {
             text.append(
                     "Security groups and network ACLs were not checked: give --port, or set the parameter ports.\n");
         }
-        return text.append(sum(walk.ways())).toString();
+        return text.append(sum(walk.ways().stream()
+                        .filter(path -> path.verdict().kind() != Kind.ISOLATED)
+                        .toList()))
+                .toString();
     }
 
     private static String head(PacketPath path, String sources, String reason) {
@@ -98,6 +101,7 @@ public final class WalkText {
         return switch (verdict.kind()) {
             case ARRIVES -> verdict.conditions().isEmpty() ? "ok" : "ok if";
             case UNKNOWN -> "unknown";
+            case ISOLATED -> "out";
             case EXPOSED -> "EXPOSED";
             case LOOP -> "LOOP";
             case BLACKHOLE -> "LOST";
