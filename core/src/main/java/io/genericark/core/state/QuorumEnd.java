@@ -20,6 +20,16 @@ public final class QuorumEnd {
         return staying > 0 && staying + (state.store() == null ? 0 : 1) < state.majority();
     }
 
+    /** Whether this stopping node has yet to announce the end. Its own services go first, unless their stop is blocked. */
+    public static boolean isToBeAnnounced(ClusterState state, ClusterNode node) {
+        return state.has(Feature.ORDERLY_QUORUM_END)
+                && !node.endsQuorum()
+                && follows(state, node.id())
+                && state.placements().values().stream()
+                        .noneMatch(placement -> placement.isOwnedBy(node.id(), node.incarnation())
+                                && placement.release().blocked().isEmpty());
+    }
+
     /** The node that has announced the end, as long as no other has made up for it. */
     public static Optional<NodeId> announcedBy(ClusterState state) {
         for (var node : state.nodes().values()) {

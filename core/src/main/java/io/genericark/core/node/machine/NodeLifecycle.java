@@ -184,6 +184,9 @@ final class NodeLifecycle {
             if (StoreLease.mayLeave(step)) {
                 step.ask(new Command.Leave(step.self, step.incarnation));
             }
+        } else if (step.ownsAnyHierarchy() && QuorumEnd.isToBeAnnounced(step.cluster, node)) {
+            step.ask(new Command.Leave(
+                    step.self, step.incarnation)); // it will stop despite the block, so the others have to know
         }
     }
 

@@ -70,6 +70,10 @@ public final class Membership {
         var joined =
                 Message.of(node.presence().mayAct() ? MessageId.NODE_REJOINED : MessageId.NODE_JOINED, join.node());
         tx.node(node.joined(join.incarnation(), joined, tx.atMillis));
+        if (QuorumEnd.announcedBy(tx.state())
+                .isEmpty()) { // a later change of the voters must not revive the announcement
+            tx.nodes.replaceAll((_, each) -> each.endsQuorum() ? each.withEndsQuorum(false) : each);
+        }
         UnreleasedResources.joined(tx, join);
         tx.votersConfirmed.remove(join.node());
         tx.nodes.replaceAll((id, n) -> n.withoutSuspicionsOf(join.node()));
@@ -102,33 +106,27 @@ public final class Membership {
 
     public static void leave(ClusterTransaction tx, Command.Leave leave) {
         var node = Preconditions.currentNode(tx, leave.node(), leave.incarnation());
-        if (tx.placements.values().stream().anyMatch(p -> p.isOwnedBy(leave.node(), leave.incarnation()))) {
-            throw RejectedException.because("{} still owns a hierarchy", leave.node());
-        }
-        Fences.requireIdle(tx, leave.node(), leave.incarnation());
         if (QuorumEnd.holdsBack(tx.before, leave.node())) {
             throw RejectedException.stale("the services of the other nodes are still stopping");
         }
-        if (endsQuorum(tx, node)) {
-
+        var isOwner = tx.placements.values().stream().anyMatch(p -> p.isOwnedBy(leave.node(), leave.incarnation()));
+        if (tx.keeps(Safeguard.SERVICES_STOP_BEFORE_QUORUM_ENDS) && QuorumEnd.isToBeAnnounced(tx.before, node)) {
             node = node.withEndsQuorum(true);
             tx.node(node);
-            if (QuorumEnd.holdsBack(tx.state(), leave.node())) {
+            if (isOwner || QuorumEnd.holdsBack(tx.state(), leave.node())) {
                 tx.warning(leave.node(), MessageId.NODE_ENDS_QUORUM, leave.node());
                 return;
             }
         }
+        if (isOwner) {
+            throw RejectedException.because("{} still owns a hierarchy", leave.node());
+        }
+        Fences.requireIdle(tx, leave.node(), leave.incarnation());
         var why = Message.of(MessageId.NODE_STOPPED_CLEANLY, leave.node());
         tx.node(node.with(MembershipState.LEFT, why, tx.atMillis).withProblems(List.of()));
         tx.forgetStatuses(leave.node());
         PreflightCommands.forget(tx, leave.node());
         tx.addEvent(Severity.INFO, leave.node(), why);
-    }
-
-    private static boolean endsQuorum(ClusterTransaction tx, ClusterNode node) {
-        return tx.has(Feature.ORDERLY_QUORUM_END)
-                && tx.keeps(Safeguard.SERVICES_STOP_BEFORE_QUORUM_ENDS)
-                && QuorumEnd.follows(tx.before, node.id());
     }
 
     public static void suspect(ClusterTransaction tx, Command.Suspect s) {
