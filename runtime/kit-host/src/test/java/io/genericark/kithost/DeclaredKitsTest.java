@@ -251,11 +251,8 @@ class DeclaredKitsTest {
     }
 
     @Test
-    void aCrashFailsEvenACheckThatPassesAndTheDaemonIsRestartedOnceTheCheckHasNoticed() throws IOException {
-        daemon("./server &", "echo out of memory >&2; touch up; exec sleep 600");
-        files.executable(draft(), "quickCheck", """
-                if [ -e late ] && [ $(wc -l <late) -lt 3 ]; then echo >>late; [ $(wc -l <late) -lt 3 ] || rm up; fi
-                test -e up""");
+    void aCrashFailsEvenACheckThatPassesAndARecoverStartsTheDaemonAgain() {
+        daemon("./server crashes &", "echo out of memory >&2; touch up; sleep 601");
         succeed(RESTORE);
         crash();
 
@@ -263,10 +260,7 @@ class DeclaredKitsTest {
         assertThat(checked.outcome()).isEqualTo(Outcome.FAILED);
         assertThat(checked.reason()).isEqualTo("no process of it is left; it printed last: out of memory");
 
-        // the third check after the crash is the first that notices it
-        Files.writeString(file("late"), "");
         succeed(RECOVER);
-        assertThat(Files.readAllLines(file("late"))).hasSize(3);
         succeed(QUICK_CHECK);
     }
 
@@ -429,10 +423,14 @@ class DeclaredKitsTest {
             files.executable(draft(), "recover", "./restore");
         }
         succeed(RESTORE);
-        crash(); // its check still passes, as it does for the operator's copy
+        crash();
+        var byHand = new ProcessBuilder(file("server").toString())
+                .directory(file("").toFile())
+                .start();
         assertThat(run(QUICK_CHECK).outcome()).isEqualTo(Outcome.FAILED);
 
         var restored = host.run(kit, RECOVER, kit, "", facts(Optional.of("node-a")));
+        byHand.destroyForcibly();
 
         assertThat(restored.outcome()).isEqualTo(Outcome.BROKEN);
         assertThat(Files.readAllLines(file("starts"))).hasSize(1);

@@ -83,14 +83,17 @@ final class DaemonSupervision extends Supervision {
     }
 
     /**
-     * Keeps ark from starting a daemon next to one that was started by hand: before its first start, or after its processes have vanished.
-     * A check that notices a crash late gets the time of a stop. A new owner does not ask, because its check may still see the last one, as
+     * Keeps ark from starting a daemon next to one that was started by hand: before its first start, or after its processes have vanished
+     * while others look like them. A check that notices a crash late then gets the time of a stop. A new owner does not ask, because its check may still see the last one, as
      * through a file on a shared disk.
      */
     private Reply awaitNoOtherCopy(KitCalls calls) throws KitException, InterruptedException {
         ActionRequest request = calls.request();
         boolean hasVanished = resource.hasVanished();
-        if (!(hasVanished || calls.context().ownership().lastOwner().isEmpty())
+        boolean mayHaveCopy = hasVanished
+                ? resource.lookalikes().mayExist()
+                : calls.context().ownership().lastOwner().isEmpty();
+        if (!mayHaveCopy
                 || !request.isObserved()
                 || !declaration.has(KitAction.QUICK_CHECK)
                 || request.facts().check().policy() == CheckFacts.Policy.OFF
@@ -147,6 +150,7 @@ final class DaemonSupervision extends Supervision {
             boolean isUp = seen.isInService() && (declaration.has(KitAction.QUICK_CHECK) || waited >= SETTLE_MILLIS);
             long pause = Math.clamp(waited / 8, SHORTEST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS);
             if (isUp && resource.processes().exist()) {
+                resource.noteCommands();
                 return asDeclaredUser(calls);
             } else if ((hasOnlyDoubted
                             && waited >= calls.timeouts().quickCheck().toMillis())
@@ -264,6 +268,9 @@ final class DaemonSupervision extends Supervision {
         if (isRegular) {
             resource.checked(reply);
             resource.setVanished(!runs);
+            if (runs && resource.lookalikes().commands().isEmpty()) { // a daemon that an earlier kit-host has started
+                resource.noteCommands();
+            }
             resource.output().adopt(resource.processes(), resource.work());
             resource.output().copyTo(calls.context().log(), Rest.LATER);
         }

@@ -26,6 +26,7 @@ public final class SupervisedResource {
     private boolean hadReleaseSteps;
     private boolean hasDrifted;
     private boolean hasVanished;
+    private Lookalikes lookalikes = Lookalikes.UNKNOWN;
 
     public SupervisedResource(HostSettings settings, String tag) {
         this.tag = tag;
@@ -118,6 +119,16 @@ public final class SupervisedResource {
     /** Whether the last regular check has found it in service with a wrong detail. */
     boolean hasDrifted() {
         return hasDrifted;
+    }
+
+    /** The processes that look like those of the daemon at its last start or check. */
+    Lookalikes lookalikes() {
+        return lookalikes;
+    }
+
+    void noteCommands() {
+        var seen = Lookalikes.of(processes.main());
+        lookalikes = seen.commands().isEmpty() ? lookalikes : seen;
     }
 
     void checked(Reply reply) {
