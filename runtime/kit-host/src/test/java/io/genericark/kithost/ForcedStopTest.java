@@ -132,7 +132,7 @@ class ForcedStopTest {
         var kits = List.of("shell", "javascript", "python", "vendor");
         for (String kit : kits) {
             assertThat(start(kit, Map.of("file", running(kit).toString())).forcedStop())
-                    .isEqualTo(new Observation.ForcedStop(10_000, true));
+                    .isEqualTo(new Observation.ForcedStop(kit.equals("python") ? 30_000 : 10_000, true));
         }
 
         assertThat(releaseAll()).isEmpty();
@@ -159,11 +159,11 @@ class ForcedStopTest {
     }
 
     @Test
-    void killedProcessesDoNotExcuseAFailedRemoveWhileTheCheckPasses() throws IOException {
-        shellKit("both", "", "sleep 600 & touch container", "echo no such process >&2; exit 1", "test -e container");
-        start("both", Map.of());
+    void aCheckThatMissesTheKillDoesNotFailTheStepOfADaemon() throws IOException {
+        shellKit("worker", "", "sleep 600 & echo $! >pid", "kill $(cat pid) && rm pid", "test -e pid");
+        start("worker", Map.of());
 
-        assertThat(releaseAll(30_000)).singleElement().asString().contains("both", "no such process");
+        assertThat(releaseAll()).isEmpty();
     }
 
     @Test

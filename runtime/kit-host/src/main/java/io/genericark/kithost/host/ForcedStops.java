@@ -12,6 +12,7 @@ import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.ToHost;
 import io.genericark.kitclient.protocol.Wire;
 import io.genericark.kithost.script.ExecutableKit;
+import io.genericark.kithost.script.FunctionKit;
 import io.genericark.kithost.supervision.ServiceProcesses;
 import io.genericark.release.DefaultStep;
 import io.genericark.release.ReleaseFiles;
@@ -37,6 +38,9 @@ import java.util.Set;
 record ForcedStops(ReleaseFiles files, RecoveryKit kit, ActionRequest request) {
     private static final Duration SCRIPT_STEP = Duration.ofSeconds(10);
 
+    /** The sandbox of Python takes up to 15 s of a slow processor to start, and a late step resets the machine. */
+    private static final Duration SLOW_ENGINE_STEP = Duration.ofSeconds(30);
+
     /**
      * Call it before a restore. A remove may well fail for a start that the guard has cut short, so the start counts as a process.
      * An external kit begins without steps: one that a failed remove has left would outlive the cancelled stop, and reset the machine.
@@ -45,7 +49,7 @@ record ForcedStops(ReleaseFiles files, RecoveryKit kit, ActionRequest request) {
         if (ServiceType.declaredBy(kit.abilities()) == ServiceType.EXTERNAL) {
             files.remove(request.tag());
         }
-        register(isUndeclared(), Optional.empty());
+        register(isUndeclared(), Optional.empty(), ofScript(SCRIPT_STEP)); // the next node may know of no longer time
     }
 
     /**
@@ -55,14 +59,13 @@ record ForcedStops(ReleaseFiles files, RecoveryKit kit, ActionRequest request) {
      */
     void update(Optional<Observation> seen) throws IOException {
         boolean hasProcesses = seen.isPresent()
-                ? Set.of(Processes.SEEN, Processes.ENDED_EARLY)
-                        .contains(seen.get().processes())
+                ? hasProcesses(seen.get())
                 : !ServiceProcesses.of(request.tag()).all().isEmpty();
-        register(isUndeclared() && hasProcesses, seen);
+        register(isUndeclared() && hasProcesses, seen, ofDefaultStep(hasProcesses));
     }
 
     /** Makes remove the release step unless the kit has another, and tells the guard the time. */
-    private void register(boolean hasProcesses, Optional<Observation> seen) throws IOException {
+    private void register(boolean hasProcesses, Optional<Observation> seen, Duration ofDefaultStep) throws IOException {
         String tag = request.tag();
         if (files.hasOwnSteps(tag)) {
             files.declare(tag, millisOfOwnSteps());
@@ -71,7 +74,7 @@ record ForcedStops(ReleaseFiles files, RecoveryKit kit, ActionRequest request) {
                     files.saveRequest(tag, Wire.line(new ToHost.Start(request.asForcedRemove()))),
                     hasProcesses,
                     confirmsStop(seen));
-            var steps = new ReleaseSteps(List.of(step.command()), forGuard(ofScript()));
+            var steps = new ReleaseSteps(List.of(step.command()), forGuard(ofDefaultStep));
             if (!files.stepsOf(tag).equals(Optional.of(steps))) {
                 files.write(tag, steps);
             }
@@ -93,7 +96,9 @@ record ForcedStops(ReleaseFiles files, RecoveryKit kit, ActionRequest request) {
                     ofOwnSteps().toMillis(),
                     isEndedByStep && kit instanceof ExecutableKit executables && executables.isReleasedByRemove());
         }
-        return needsDefaultStep() ? new ForcedStop(ofScript().toMillis(), isEndedByStep) : ForcedStop.QUICK;
+        return needsDefaultStep()
+                ? new ForcedStop(ofDefaultStep(hasProcesses(seen)).toMillis(), isEndedByStep)
+                : ForcedStop.QUICK;
     }
 
     private boolean needsDefaultStep() {
@@ -108,12 +113,22 @@ record ForcedStops(ReleaseFiles files, RecoveryKit kit, ActionRequest request) {
     private Duration ofOwnSteps() {
         return kit.abilities().contains(Ability.QUICK_RELEASE)
                 ? kit.descriptor().timeouts().release()
-                : ofScript();
+                : ofScript(SCRIPT_STEP);
     }
 
-    private Duration ofScript() {
+    /** A service that ends with its processes does not depend on its step being quick. */
+    private Duration ofDefaultStep(boolean hasProcesses) {
+        boolean isSlow = kit instanceof FunctionKit script && script.loadsSlowly() && !(isUndeclared() && hasProcesses);
+        return ofScript(isSlow ? SLOW_ENGINE_STEP : SCRIPT_STEP);
+    }
+
+    private Duration ofScript(Duration undeclared) {
         Duration declared = kit.descriptor().timeouts().release();
-        return declared.isZero() ? SCRIPT_STEP : declared;
+        return declared.isZero() ? undeclared : declared;
+    }
+
+    private static boolean hasProcesses(Observation seen) {
+        return seen.processes() == Processes.SEEN || seen.processes() == Processes.ENDED_EARLY;
     }
 
     /** A policy replaces the time of the kit. */

@@ -14,10 +14,12 @@ import java.util.function.LongSupplier;
  * <pre>
  * remove               the service ran by its processes          any other service
  * succeeds             stopped                                   stopped once the check no longer passes
- * fails or times out   stopped once the check no longer passes   stopped if the check answers "stopped"
+ * fails                stopped: it has found nothing to stop     stopped if the check answers "stopped"
+ * times out            stopped once the check no longer passes   the same
  * </pre>
  *
- * The check is called only if it confirms stops. Blocks.
+ * The check is called only if it confirms stops. After the kill, that of a pid file or a heartbeat still passes, so it must not turn
+ * the usual failure of a remove into a reset. Blocks.
  *
  * @param millisLeft until the guard stops waiting
  */
@@ -40,8 +42,9 @@ record ForcedRemove(DefaultStep step, Kit kit, LongSupplier millisLeft) {
                     ? Optional.empty()
                     : Optional.of("remove reported success, but quickCheck still finds the service running");
         }
-        boolean hasStopped =
-                step.hasProcesses() ? !keepsPassing() : step.isChecked() && isStopped(call(KitAction.QUICK_CHECK));
+        boolean hasStopped = step.hasProcesses()
+                ? removed.outcome() != Outcome.TIMED_OUT || !keepsPassing()
+                : step.isChecked() && isStopped(call(KitAction.QUICK_CHECK));
         return hasStopped ? Optional.empty() : Optional.of("remove failed: " + removed.reason());
     }
 

@@ -190,6 +190,11 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         file.warmUp();
     }
 
+    /** Whether a new kit-host needs many seconds before it can call this kit. */
+    public boolean loadsSlowly() {
+        return file instanceof GraalPythonFile;
+    }
+
     boolean runs(ScriptFile script) {
         return file.equals(script);
     }
