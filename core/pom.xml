@@ -52,6 +52,7 @@
               <skip>false</skip>
               <includes>
                 <include>io/genericark/scenario/**</include>
+                <include>io/genericark/codec/StateDigest*</include>
               </includes>
             </configuration>
           </execution>
