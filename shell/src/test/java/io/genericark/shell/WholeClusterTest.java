@@ -75,7 +75,7 @@ class WholeClusterTest extends WithWebService {
 
     @Test
     void aStartDoesNotApproveAFailover() {
-        assertThat(ark("node drain --force node-a --yes").code()).isZero();
+        assertThat(ark("cluster stop --yes").code()).isZero();
         cluster.lose(B);
 
         ark("cluster start");
