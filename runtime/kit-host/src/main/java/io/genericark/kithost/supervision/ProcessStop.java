@@ -9,8 +9,10 @@ import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -42,7 +44,7 @@ final class ProcessStop {
     private final Set<Long> hadHandler = new HashSet<>();
     private final Set<Long> cannotSave = new HashSet<>();
     private final List<String> late = new ArrayList<>();
-    private OptionalLong lateSignalNanos = OptionalLong.empty();
+    private final Map<Long, Long> lateSignals = new HashMap<>();
     private boolean hasBegun;
 
     ProcessStop(ServiceProcesses processes, StopSignal signal) {
@@ -87,9 +89,13 @@ final class ProcessStop {
         THE_KIT
     }
 
-    /** When a process got its signal although half of the time was over, by {@link Boottime}. */
+    /** When the first process that still runs got its signal although half of the time was over, by {@link Boottime}. */
     OptionalLong lateSignalNanos() {
-        return lateSignalNanos;
+        List<Long> running = processes.all();
+        return lateSignals.entrySet().stream()
+                .filter(each -> running.contains(each.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .min();
     }
 
     /**
@@ -128,8 +134,8 @@ final class ProcessStop {
                 late.addAll(ServiceProcesses.names(isLate ? due : List.of()));
                 due.forEach(pid -> Signals.process(pid, signal));
                 hasBegun = true;
-                if (waited >= whole / 2 && !due.isEmpty() && lateSignalNanos.isEmpty()) {
-                    lateSignalNanos = OptionalLong.of(Boottime.nanos());
+                if (waited >= whole / 2) {
+                    due.forEach(pid -> lateSignals.put(pid, Boottime.nanos()));
                 }
             }
             Thread.sleep(Math.min(Math.clamp(waited / 10, 1, LONGEST_PAUSE_MILLIS), longest - waited));
