@@ -1,5 +1,6 @@
 package io.genericark.kithost.supervision;
 
+import java.util.Optional;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Observation.ServiceType;
@@ -70,10 +71,12 @@ final class DelegatingSupervision extends Supervision {
             return endProcesses(calls, Boottime.nanos(), calls.context().timeLeft(), Asked.NOBODY);
         }
         isStopping = true;
-        return resource.unfinishedRemove().orElseGet(() -> {
-            resource.stop(declaration.stopSignal()).beforeRemove();
-            return calls.call(action);
-        });
+        Optional<Reply> earlier = resource.unfinishedRemove();
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        resource.stop(declaration.stopSignal()).beforeRemove();
+        return calls.call(action);
     }
 
     /**
