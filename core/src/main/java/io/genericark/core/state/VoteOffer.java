@@ -23,7 +23,7 @@ public record VoteOffer(Cause cause, Stage stage) {
         REQUESTED,
         /** The vote names the other node, but no process of it yet. */
         YIELDED,
-        /** The same, and the last holder has released everything.  */
+        /** The same, and the last holder has released everything. */
         RELEASED
     }
 

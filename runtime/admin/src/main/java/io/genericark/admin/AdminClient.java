@@ -63,7 +63,7 @@ public final class AdminClient implements AutoCloseable {
         return next();
     }
 
-    /** Asks the node to run a command, and returns the first reply.  */
+    /** Asks the node to run a command, and returns the first reply. */
     public AdminReply run(AdminRequest.Run command) throws IOException {
         send(RunJson.line(command));
         return nextOfRun();

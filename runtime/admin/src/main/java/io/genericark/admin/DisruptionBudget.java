@@ -132,10 +132,10 @@ public record DisruptionBudget(ClusterState state, NodeReport report) {
                 : NOT_PLANNED;
     }
 
-    private long latest(ClusterNode node, MessageId... codes) {
+    private long latest(ClusterNode node, MessageId... ids) {
         return state.events().stream()
                 .filter(event -> event.subject().equals(node.id().value())
-                        && event.message().is(codes))
+                        && event.message().is(ids))
                 .mapToLong(ClusterEvent::index)
                 .max()
                 .orElse(0);

@@ -177,7 +177,7 @@ final class MachineAdapter extends BaseStateMachine {
                 Message.valueOf(Long.toString(getLastAppliedTermIndex().getIndex())));
     }
 
-    /** Answers a query of another peer.  */
+    /** Answers a query of another peer. */
     @Override
     public CompletableFuture<Message> queryStale(Message query, long minIndex) {
         return queries.answer(query);

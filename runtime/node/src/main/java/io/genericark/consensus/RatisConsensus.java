@@ -209,7 +209,7 @@ public final class RatisConsensus implements AutoCloseable {
     }
 
     /**
-     * Asks another peer, which answers by itself: no leader and no majority are needed.  Blocks, but
+     * Asks another peer, which answers by itself: no leader and no majority are needed. Blocks, but
      * for no longer than a message between peers may take.
      *
      * @throws IOException when it has not answered; the message says why

@@ -5,7 +5,7 @@ import java.util.UUID;
 
 /**
  * A short text that a part of this node tells the same part of its peers with every hello, and theirs. What it means is up to whoever
- * tells it.  Thread-safe.
+ * tells it. Thread-safe.
  */
 public interface PeerNews {
     /** The longest text, in bytes of UTF-8. */

@@ -319,7 +319,7 @@ public final class NodeAccess {
         return ask(install, AdminReply.Submitted.class);
     }
 
-    /** Asks which edited files a push would replace.  */
+    /** Asks which edited files a push would replace. */
     public AdminReply.KitEdited review(AdminRequest.ReviewPush review) {
         return ask(review, AdminReply.KitEdited.class);
     }

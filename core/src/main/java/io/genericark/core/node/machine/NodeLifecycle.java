@@ -185,8 +185,8 @@ final class NodeLifecycle {
                 step.ask(new Command.Leave(step.self, step.incarnation));
             }
         } else if (step.ownsAnyHierarchy() && QuorumEnd.isToBeAnnounced(step.cluster, node)) {
-            step.ask(new Command.Leave(
-                    step.self, step.incarnation)); // it will stop despite the block, so the others have to know
+            // This node will stop despite its blocked service, so the others have to know.
+            step.ask(new Command.Leave(step.self, step.incarnation));
         }
     }
 

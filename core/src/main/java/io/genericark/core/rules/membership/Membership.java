@@ -70,8 +70,8 @@ public final class Membership {
         var joined =
                 Message.of(node.presence().mayAct() ? MessageId.NODE_REJOINED : MessageId.NODE_JOINED, join.node());
         tx.node(node.joined(join.incarnation(), joined, tx.atMillis));
-        if (QuorumEnd.announcedBy(tx.state())
-                .isEmpty()) { // a later change of the voters must not revive the announcement
+        // A later change of the voters must not revive an announcement that is over.
+        if (QuorumEnd.announcedBy(tx.state()).isEmpty()) {
             tx.nodes.replaceAll((_, each) -> each.endsQuorum() ? each.withEndsQuorum(false) : each);
         }
         UnreleasedResources.joined(tx, join);

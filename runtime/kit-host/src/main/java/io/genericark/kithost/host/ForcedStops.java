@@ -30,7 +30,7 @@ import java.util.Set;
  * the kit                             its release step        may take, unless the kit or a policy declares a time
  * has registered a step               that one                10 s
  * is a daemon, or external            none                    -
- * is managed, or declares no type     its own remove          10 s
+ * is managed, or declares no type     its own remove          10 s; 30 s in Python's sandbox
  * </pre>
  *
  * For one action; blocks on the disk.
@@ -59,9 +59,9 @@ record ForcedStops(ReleaseFiles files, RecoveryKit kit, ActionRequest request) {
      */
     void update(Optional<Observation> seen) throws IOException {
         boolean hasProcesses = seen.isPresent()
-                ? hasProcesses(seen.get())
-                : !ServiceProcesses.of(request.tag()).all().isEmpty();
-        register(isUndeclared() && hasProcesses, seen, ofDefaultStep(hasProcesses));
+                ? endsWithProcesses(seen.get())
+                : isUndeclared() && !ServiceProcesses.of(request.tag()).all().isEmpty();
+        register(hasProcesses, seen, ofDefaultStep(hasProcesses));
     }
 
     /** Makes remove the release step unless the kit has another, and tells the guard the time. */
@@ -97,7 +97,7 @@ record ForcedStops(ReleaseFiles files, RecoveryKit kit, ActionRequest request) {
                     isEndedByStep && kit instanceof ExecutableKit executables && executables.isReleasedByRemove());
         }
         return needsDefaultStep()
-                ? new ForcedStop(ofDefaultStep(hasProcesses(seen)).toMillis(), isEndedByStep)
+                ? new ForcedStop(ofDefaultStep(endsWithProcesses(seen)).toMillis(), isEndedByStep)
                 : ForcedStop.QUICK;
     }
 
@@ -118,17 +118,17 @@ record ForcedStops(ReleaseFiles files, RecoveryKit kit, ActionRequest request) {
 
     /** A service that ends with its processes does not depend on its step being quick. */
     private Duration ofDefaultStep(boolean hasProcesses) {
-        boolean isSlow = kit instanceof FunctionKit script && script.loadsSlowly() && !(isUndeclared() && hasProcesses);
+        boolean isSlow = kit instanceof FunctionKit script && script.loadsSlowly() && !hasProcesses;
         return ofScript(isSlow ? SLOW_ENGINE_STEP : SCRIPT_STEP);
     }
 
-    private Duration ofScript(Duration undeclared) {
+    private Duration ofScript(Duration byDefault) {
         Duration declared = kit.descriptor().timeouts().release();
-        return declared.isZero() ? undeclared : declared;
+        return declared.isZero() ? byDefault : declared;
     }
 
-    private static boolean hasProcesses(Observation seen) {
-        return seen.processes() == Processes.SEEN || seen.processes() == Processes.ENDED_EARLY;
+    private boolean endsWithProcesses(Observation seen) {
+        return isUndeclared() && (seen.processes() == Processes.SEEN || seen.processes() == Processes.ENDED_EARLY);
     }
 
     /** A policy replaces the time of the kit. */

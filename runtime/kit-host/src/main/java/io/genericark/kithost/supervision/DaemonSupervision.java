@@ -84,8 +84,8 @@ final class DaemonSupervision extends Supervision {
 
     /**
      * Keeps ark from starting a daemon next to one that was started by hand: before its first start, or after its processes have vanished
-     * while others look like them. A check that notices a crash late then gets the time of a stop. A new owner does not ask, because its check may still see the last one, as
-     * through a file on a shared disk.
+     * while another has the same command line. A check that notices a crash late then gets the time of a stop. A new owner does not ask,
+     * because its check may still see the last one, as through a file on a shared disk.
      */
     private Reply awaitNoOtherCopy(KitCalls calls) throws KitException, InterruptedException {
         ActionRequest request = calls.request();

@@ -1,6 +1,5 @@
 package io.genericark.kithost.supervision;
 
-import java.util.Optional;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Observation.ServiceType;
@@ -11,6 +10,7 @@ import io.genericark.process.Signals;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**

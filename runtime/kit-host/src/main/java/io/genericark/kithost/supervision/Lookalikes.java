@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells a copy of a daemon that an operator has started from a check that does not notice a crash, as that of a pid file. Reads the process
- * table.
+ * Looks for processes with the command line of a daemon. Without one, a check that passes after a crash is only stale, as that of a pid
+ * file is. Reads the process table.
  *
  * @param commands those of the daemon's main processes; empty if ark has not seen them
  */

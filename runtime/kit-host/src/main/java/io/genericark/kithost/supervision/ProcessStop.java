@@ -8,9 +8,9 @@ import io.genericark.process.Platform;
 import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -43,7 +43,7 @@ final class ProcessStop {
     private final SignalOrder order = new SignalOrder();
     private final Set<Long> hadHandler = new HashSet<>();
     private final Set<Long> cannotSave = new HashSet<>();
-    private final List<String> late = new ArrayList<>();
+    private final Set<String> late = new LinkedHashSet<>();
     private final Map<Long, Long> lateSignals = new HashMap<>();
     private boolean hasBegun;
 

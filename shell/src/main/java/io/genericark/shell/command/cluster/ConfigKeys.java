@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /** The keys of a node's configuration, as the node prints them. Pure. */
 record ConfigKeys(Config keys) {
-    /** Parses a node's effective configuration.  */
+    /** Parses a node's effective configuration. */
     static ConfigKeys parse(String text) {
         return new ConfigKeys(ConfigFactory.parseString(text));
     }
