@@ -76,7 +76,7 @@ public final class PolicyTable {
                             Policy::withRemoveTimeoutMillis,
                             """
             How long the kit may take to stop the resource gracefully.
-            After that, the node stops the resource by force, and a [daemon](../kits/types.md) gets SIGKILL. So does any process that `remove` has left."""),
+            After that, the node stops the resource by force, and a [daemon](../kits/types.md) gets SIGKILL. A process that outlasts the `remove` of another kit may get half as much again."""),
                     new Row<>(
                             "check-after-remove",
                             PolicyType.oneOf(CheckAfterRemove.class),
