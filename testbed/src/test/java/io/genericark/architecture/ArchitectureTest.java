@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ArchitectureTest {
     private static final String ROOT = "io.genericark.";
     private static final Pattern TEST_CODE =
-            Pattern.compile(".*/io/genericark/(awssim|benchmark|demo|scenario|testing)/.*");
+            Pattern.compile(".*/io/genericark/(awssim|benchmark|demo|testing)/.*|.*-tests\\.jar!.*");
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.matches(TEST_CODE))
