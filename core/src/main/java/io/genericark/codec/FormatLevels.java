@@ -28,6 +28,7 @@ import io.genericark.core.resource.Action;
 import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.FileSelection;
 import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Probe;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
@@ -141,12 +142,14 @@ public final class FormatLevels {
             new NewProperty(6, Reconfiguration.class, "removedStandbys", new TreeMap<>()),
             new NewProperty(8, Policy.class, "checkAfterRemove", CheckAfterRemove.AUTO),
             new NewProperty(9, Policy.class, "compared", FileSelection.NONE),
+            new NewProperty(11, Policy.class, "probe", Probe.NONE),
             new NewProperty(8, Command.Report.class, "tracking", Tracking.UNKNOWN),
             new NewProperty(8, LastOwner.class, "tracking", Tracking.UNKNOWN),
             new NewProperty(9, Tracking.class, "hasNothingToRelease", false),
             new NewProperty(10, Tracking.class, "type", Tracking.Type.UNDECLARED),
             new NewProperty(10, Tracking.class, "lacksOwnHome", false),
             new NewProperty(11, Tracking.class, "releaseMillis", 0L),
+            new NewProperty(11, Tracking.class, "missesHangs", false),
             new NewProperty(8, UnreleasedResource.class, "startedWith", null),
             new NewProperty(5, ClusterStore.class, "address", null),
             new NewProperty(5, Reconfiguration.class, "store", null));

@@ -14,7 +14,7 @@ import io.genericark.core.drill.DrillPlan;
 import io.genericark.core.drill.DrillResult;
 import io.genericark.core.drill.DrillRun;
 import io.genericark.core.drill.Drills;
-import io.genericark.core.drill.Probe;
+import io.genericark.core.resource.Probe;
 import io.genericark.core.state.NodeMode;
 import java.util.List;
 import java.util.Objects;

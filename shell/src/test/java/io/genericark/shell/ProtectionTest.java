@@ -10,6 +10,8 @@ import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.FencingMode;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.NodeRole;
@@ -449,6 +451,24 @@ class ProtectionTest extends WithWebService {
         assertThat(screen("status")).doesNotContain("protect");
         assertThat(ark("status -o json").out()).contains("\"verdict\":\"UNKNOWN\"");
         assertThat(ark("why web").out()).contains("it is not known whether web is protected: node-b has no quorum");
+    }
+
+    @Test
+    void aHangThatNothingWouldNoticeIsARiskUntilThereIsAProbe() {
+        var placement = cluster.state().placementOf(WEB);
+        var blind = new Tracking(Tracking.Processes.SEEN, false, Tracking.Check.NONE, Tracking.Answer.NOT_ASKED)
+                .withMissesHangs(true);
+        cluster.submit(
+                new Command.Report(Scene.A, 1, placement.epoch(), WEB, ResourceState.ISP, Message.EMPTY, 0, blind, 0));
+
+        assertThat(ark("why web").out())
+                .contains(
+                        "web is protected: node-b would take over",
+                        "risk: nothing would notice a hang of web",
+                        "Next: ark resource set web --policy probe=URL");
+
+        ark("resource set web --policy probe=localhost:80");
+        assertThat(ark("why web").out()).doesNotContain("notice a hang");
     }
 
     @Test

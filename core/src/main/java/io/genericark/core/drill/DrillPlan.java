@@ -3,6 +3,7 @@ package io.genericark.core.drill;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.resource.Probe;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;

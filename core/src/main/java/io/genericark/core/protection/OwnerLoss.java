@@ -12,7 +12,6 @@ import io.genericark.core.rules.releases.FencedNodes;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeRole;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +86,7 @@ final class OwnerLoss {
                 owner,
                 standby,
                 verdict(hierarchy, standby),
-                standby == null ? List.of() : risks.of(hierarchy, standby));
+                standby == null ? risks.unnoticedHangs(hierarchy) : risks.of(hierarchy, standby));
     }
 
     /** Why a service is left without a node when the restore of another one has failed, such as one that it must run with. */

@@ -30,6 +30,8 @@ public record Risk(Kind kind, Message what, Advice advice) {
         STANDBY_WARNING,
         /** A preflight of the owner has warned of something that the standby has not found. */
         OWNER_WARNING,
+        /** Neither the kit nor a probe would notice that the service hangs. */
+        HANG_UNNOTICED,
         /** No policy names the files of its configuration. */
         FILES_NOT_COMPARED;
 

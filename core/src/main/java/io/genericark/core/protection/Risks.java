@@ -96,9 +96,27 @@ final class Risks {
         ofStandby(hierarchy, standby, found);
         NodeFindings.warningsOnlyOf(state, hierarchy, owner, standby)
                 .forEach(problem -> found.add(new Risk(Kind.OWNER_WARNING, problem.text(), problem.advice())));
+        found.addAll(unnoticedHangs(hierarchy));
         uncompared(hierarchy).ifPresent(found::add);
         found.sort(Comparator.comparing(Risk::kind));
         return found;
+    }
+
+    /** The only risks that a service has even without a standby. */
+    List<Risk> unnoticedHangs(Hierarchy hierarchy) {
+        return NodeFindings.wanted(state, hierarchy)
+                .filter(tag -> state.trackingOf(tag).missesHangs())
+                .filter(tag -> !Objects.requireNonNull(state.resources().get(tag))
+                        .policy()
+                        .probe()
+                        .exists())
+                .map(tag -> new Risk(
+                        Kind.HANG_UNNOTICED,
+                        Message.of(
+                                "nothing would notice a hang of {}, because it has no probe, and its kit does not ask the service",
+                                tag),
+                        Advice.of(Remedies.decide("ark resource set {} --policy probe=URL", tag))))
+                .toList();
     }
 
     private void ofResource(Tag tag, List<Risk> found) {

@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
  * @param unansweredToAct how many quickChecks in a row the service must leave unanswered before the node reacts; 0 for never
  * @param deepCheckMillis from one deepCheck to the next; 0 for none
  * @param checkAfterRemove overrides what the kit declares
+ * @param probe asks the running service after each quickCheck that passes
  */
 @RecordBuilder
 public record Policy(
@@ -30,7 +31,8 @@ public record Policy(
         int unansweredToAct,
         long deepCheckMillis,
         CheckAfterRemove checkAfterRemove,
-        FileSelection compared)
+        FileSelection compared,
+        Probe probe)
         implements PolicyBuilder.With {
     /** A longer time is as good as never, and would not fit into the nanoseconds of a clock. */
     public static final long LONGEST_MILLIS = 366 * 86_400_000L;
@@ -68,13 +70,17 @@ public record Policy(
                 UNANSWERED_TO_ACT,
                 0,
                 CheckAfterRemove.AUTO,
-                FileSelection.NONE);
+                FileSelection.NONE,
+                Probe.NONE);
     }
 
     /** Why an administrator may not set this policy; empty when it is valid. A stored policy may be invalid all the same. */
     public Optional<String> problem() {
         if (!compared.isValid()) {
             return Optional.of("the policy compare takes absolute paths, and compare-except also file names");
+        }
+        if (!probe.isValid()) {
+            return Optional.of("the policy probe takes one line of text");
         }
         var isBounded = LongStream.of(
                         checkIntervalMillis,

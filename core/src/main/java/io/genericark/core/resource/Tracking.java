@@ -11,6 +11,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param hasNothingToRelease whether its kit declares that nothing has to end on a node that fails
  * @param lacksOwnHome only in stored logs; no rule reads it
  * @param releaseMillis how long its release steps may take unless a policy says otherwise; 0 for the cluster's release time
+ * @param missesHangs whether its kit cannot notice a hang, because it has no check or only asks whether the service runs
  */
 @RecordBuilder
 public record Tracking(
@@ -21,12 +22,13 @@ public record Tracking(
         boolean hasNothingToRelease,
         Type type,
         boolean lacksOwnHome,
-        long releaseMillis)
+        long releaseMillis,
+        boolean missesHangs)
         implements TrackingBuilder.With {
 
     /** Of a kit that declares neither its type nor that it has nothing to release. */
     public Tracking(Processes processes, boolean hasReleaseSteps, Check check, Answer whenStopped) {
-        this(processes, hasReleaseSteps, check, whenStopped, false, Type.UNDECLARED, false, 0);
+        this(processes, hasReleaseSteps, check, whenStopped, false, Type.UNDECLARED, false, 0, false);
     }
 
     /** No kit-host has reported on the resource. */
@@ -78,6 +80,11 @@ public record Tracking(
         FAILED,
         UNANSWERED,
         UNKNOWN
+    }
+
+    /** What the log of a cluster can hold whose upgrade from 0.7.0 is not finished. */
+    public Tracking beforeLevel11() {
+        return withReleaseMillis(0).withMissesHangs(false);
     }
 
     public boolean isKnown() {

@@ -120,6 +120,7 @@ public final class StateSize {
         var compared = resource.policy().compared();
         return bytes(resource.id())
                 + bytes(resource.kit())
+                + bytes(resource.policy().probe().target())
                 + of(resource.parameters(), resource.nodeParameters())
                 + sum(compared.paths(), StateSize::entry)
                 + sum(compared.exclusions(), StateSize::entry);

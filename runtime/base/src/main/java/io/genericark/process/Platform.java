@@ -2,6 +2,7 @@ package io.genericark.process;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -55,6 +56,9 @@ public interface Platform {
 
     /** What a person types to restart the node of this machine. All advice names this one way. */
     String restartCommand();
+
+    /** Whether a server of this machine has yet to accept this connection, which the kernel has answered for it. False if that is unknown. */
+    boolean isAwaitingAccept(Socket client) throws IOException;
 
     FileAccess files();
 

@@ -7,7 +7,7 @@ import io.genericark.core.drill.Drill;
 import io.genericark.core.drill.DrillCase;
 import io.genericark.core.drill.DrillResult;
 import io.genericark.core.drill.DrillStep;
-import io.genericark.core.drill.Probe;
+import io.genericark.core.resource.Probe;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;

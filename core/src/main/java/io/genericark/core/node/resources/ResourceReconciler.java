@@ -253,11 +253,17 @@ public final class ResourceReconciler {
         if (in.isRepairPending() && resource.policy().localRecovery() == LocalRecovery.ON) {
             step.locals.put(resource.tag(), local.repairing(in));
             start(step, resource, Action.RECOVER, placement);
-        } else if (step.hasReached(in.nextCheckNanos())) {
+        } else if (step.hasReached(in.nextCheckNanos()) || hasGotProbe(resource, in)) {
             start(step, resource, Action.QUICK_CHECK, placement);
         } else {
             DeepChecks.drive(step, resource, in, placement);
         }
+    }
+
+    /** A kit without a check is not asked again, until its resource gets a probe. */
+    private static boolean hasGotProbe(Resource resource, LocalState.In in) {
+        return in.nextCheckNanos() == LocalResource.NEVER
+                && resource.policy().probe().exists();
     }
 
     /** Ignored unless the recover can start at once: nothing is left pending for the end of a maintenance. */
@@ -395,7 +401,7 @@ public final class ResourceReconciler {
             return Tracking.UNKNOWN;
         }
         var tracking = local.tracking();
-        return step.cluster.has(Feature.AWAITED_RELEASE_STEPS) ? tracking : tracking.withReleaseMillis(0);
+        return step.cluster.has(Feature.AWAITED_RELEASE_STEPS) ? tracking : tracking.beforeLevel11();
     }
 
     private static void forgetFailuresWhenStable(NodeStep step, Hierarchy hierarchy, Placement placement) {

@@ -10,6 +10,7 @@ import io.genericark.process.Processes;
 import io.genericark.process.Services;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -107,6 +108,11 @@ public final class Linux implements Platform {
     @Override
     public Optional<Services> services() {
         return Optional.empty();
+    }
+
+    @Override
+    public boolean isAwaitingAccept(Socket client) throws IOException {
+        return AcceptQueues.contain(client);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.genericark.process.ProcessGroups;
 import io.genericark.process.Processes;
 import io.genericark.process.Services;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -153,6 +154,11 @@ public final class Windows implements Platform {
     @Override
     public Optional<Services> services() {
         return Optional.of(new WindowsServices());
+    }
+
+    @Override
+    public boolean isAwaitingAccept(Socket client) {
+        return false;
     }
 
     @Override

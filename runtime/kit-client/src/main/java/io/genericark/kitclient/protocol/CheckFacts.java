@@ -1,14 +1,23 @@
 package io.genericark.kitclient.protocol;
 
+import java.util.Optional;
+
 /**
  * What the cluster's log says about the check of a resource.
  *
  * @param policy the policy {@code check-after-remove}
  * @param whenStopped what the last owner knew about the check's answer for the stopped resource
  * @param ranByProcesses whether the service ran by its processes when it was last in service
+ * @param probe what the running service must answer
  */
-public record CheckFacts(Policy policy, Observation.Answer whenStopped, boolean ranByProcesses) {
+public record CheckFacts(
+        Policy policy, Observation.Answer whenStopped, boolean ranByProcesses, Optional<ProbeFacts> probe) {
     public static final CheckFacts NONE = new CheckFacts(Policy.AUTO, Observation.Answer.NOT_ASKED, false);
+
+    /** Of a resource without a probe. */
+    public CheckFacts(Policy policy, Observation.Answer whenStopped, boolean ranByProcesses) {
+        this(policy, whenStopped, ranByProcesses, Optional.empty());
+    }
 
     /** Whether the operator has said that the check confirms a stop. */
     public enum Policy {

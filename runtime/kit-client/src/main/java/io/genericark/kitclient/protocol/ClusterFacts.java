@@ -59,4 +59,22 @@ public record ClusterFacts(
                 ServiceFacts.NONE,
                 List.of());
     }
+
+    /** The facts for a check that asks whether the resource runs at all. A service that fails its probe may still run. */
+    public ClusterFacts withoutProbe() {
+        return new ClusterFacts(
+                ownership,
+                replication,
+                replica,
+                target,
+                new CheckFacts(check.policy(), check.whenStopped(), check.ranByProcesses()),
+                lostNodes,
+                timeouts,
+                lastOwnerStopped,
+                move,
+                patience,
+                isUntouched,
+                service,
+                ownAddresses);
+    }
 }

@@ -17,7 +17,21 @@ public record Observation(
         boolean hasNothingToRelease,
         ServiceType type,
         ForcedStop forcedStop,
-        Detail detail) {
+        Detail detail,
+        boolean missesHangs) {
+
+    /** Of a kit whose check can notice a hang. */
+    public Observation(
+            Processes processes,
+            boolean hasReleaseSteps,
+            Check check,
+            Answer whenStopped,
+            boolean hasNothingToRelease,
+            ServiceType type,
+            ForcedStop forcedStop,
+            Detail detail) {
+        this(processes, hasReleaseSteps, check, whenStopped, hasNothingToRelease, type, forcedStop, detail, false);
+    }
 
     /** Of a kit that declares neither its type nor that it has nothing to release. */
     public Observation(Processes processes, boolean hasReleaseSteps, Check check, Answer whenStopped) {
@@ -34,11 +48,25 @@ public record Observation(
 
     public Observation with(Detail next) {
         return new Observation(
-                processes, hasReleaseSteps, check, whenStopped, hasNothingToRelease, type, forcedStop, next);
+                processes,
+                hasReleaseSteps,
+                check,
+                whenStopped,
+                hasNothingToRelease,
+                type,
+                forcedStop,
+                next,
+                missesHangs);
     }
 
     public Observation with(ForcedStop next) {
-        return new Observation(processes, hasReleaseSteps, check, whenStopped, hasNothingToRelease, type, next, detail);
+        return new Observation(
+                processes, hasReleaseSteps, check, whenStopped, hasNothingToRelease, type, next, detail, missesHangs);
+    }
+
+    public Observation missingHangs() {
+        return new Observation(
+                processes, hasReleaseSteps, check, whenStopped, hasNothingToRelease, type, forcedStop, detail, true);
     }
 
     /**

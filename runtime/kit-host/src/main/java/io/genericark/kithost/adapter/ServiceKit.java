@@ -10,6 +10,7 @@ import io.genericark.api.Preflight;
 import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitFamily;
+import io.genericark.kithost.calls.StateCheck;
 import io.genericark.kithost.child.Children;
 import io.genericark.process.Services;
 import io.genericark.process.Services.StartType;
@@ -30,7 +31,7 @@ import java.util.regex.Pattern;
  *
  * <p>Thread-safe; blocks as the service manager does.
  */
-final class ServiceKit extends AdapterKit implements Preflight, StandbyCheck {
+final class ServiceKit extends AdapterKit implements Preflight, StandbyCheck, StateCheck {
     static final String PREFIX = "service:";
     static final KitFamily FAMILY = new KitFamily("service", "Windows", "any service of this machine", List.of());
 
@@ -67,6 +68,11 @@ final class ServiceKit extends AdapterKit implements Preflight, StandbyCheck {
             throw Adapters.unusable(PREFIX + name, "that service is the node itself", "name another service");
         }
         return new ServiceKit(name, services, children);
+    }
+
+    @Override
+    public boolean missesHangs() {
+        return true;
     }
 
     @Override

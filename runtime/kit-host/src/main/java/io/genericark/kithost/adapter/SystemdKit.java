@@ -12,6 +12,7 @@ import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.protocol.AdapterSettings;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitFamily;
+import io.genericark.kithost.calls.StateCheck;
 import io.genericark.kithost.child.ChildResult;
 import io.genericark.kithost.child.Children;
 import java.nio.file.Files;
@@ -37,7 +38,8 @@ import java.util.stream.Stream;
  *
  * <p>Thread-safe; blocks as {@code systemctl} does.
  */
-final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck, MovePreparation, ComparedFiles {
+final class SystemdKit extends AdapterKit
+        implements Preflight, StandbyCheck, MovePreparation, ComparedFiles, StateCheck {
 
     private static final Pattern UNIT = Pattern.compile("[A-Za-z0-9._@\\\\-]{1,255}");
     private static final Pattern TEMPLATE = Pattern.compile("(.+@)(\\.[a-z]+)?");
@@ -130,6 +132,11 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck, Mo
         return UnitTimeouts.ask(settings.systemctl(), unit, children).applyTo(descriptor());
     }
 
+    @Override
+    public boolean missesHangs() {
+        return history.missesHangs(unit);
+    }
+
     private boolean isMount() {
         return unit.endsWith(".mount");
     }
@@ -178,12 +185,12 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck, Mo
         bringUp(run, before -> before.isRestarting() || history.isDeserted(before) ? "restart" : "start");
     }
 
-    /** A start changes nothing if systemd has restarted the unit already. */
+    /** A start changes nothing if systemd has restarted the unit since it failed. */
     @Override
     void recover(AdapterRun run) throws KitException {
         bringUp(
                 run,
-                before -> before.isActive() && before.restarts().count() > 0 && !history.isDeserted(before)
+                before -> before.isActive() && history.isRepairedBySystemd(before) && !history.isDeserted(before)
                         ? "start"
                         : "restart");
     }
@@ -214,6 +221,7 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck, Mo
                 .settled(List.of(unit), state -> state.isChanging() && !state.isRestarting())
                 .getFirst();
         history.begin(after);
+        history.noteWatchdog(unit, after);
         if (!after.isActive()) {
             throw new KitException(
                     KitException.Kind.BROKEN,
@@ -314,6 +322,7 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck, Mo
             boolean isDeserted = history.isDeserted(state);
             if (ctx.epoch() > 0) { // otherwise an administrator asks, and the node's next check must see the same
                 history.note(state);
+                history.noteWatchdog(unit, state);
             }
             String words = unit + " is " + state.words();
             if (state.isOut()) {

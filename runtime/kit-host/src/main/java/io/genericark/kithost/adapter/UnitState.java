@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param triggered what it starts as a socket, timer, path or automount
  * @param wantedBy units whose start starts it
  * @param parts units that stop and restart with it, each by a job of its own
+ * @param watchdog its {@code WatchdogSec} as systemd prints it, while it runs
  */
 record UnitState(
         String id,
@@ -36,11 +37,12 @@ record UnitState(
         List<String> triggers,
         List<String> triggered,
         List<String> wantedBy,
-        List<String> parts) {
+        List<String> parts,
+        String watchdog) {
 
     /** The properties to request. */
     static final String PROPERTIES = "Id,LoadState,ActiveState,SubState,MainPID,Result,UnitFileState,"
-            + "NRestarts,StartLimitBurst,StartLimitIntervalUSec,TriggeredBy,Triggers,WantedBy,RequiredBy,BoundBy,ConsistsOf";
+            + "NRestarts,StartLimitBurst,StartLimitIntervalUSec,TriggeredBy,Triggers,WantedBy,RequiredBy,BoundBy,ConsistsOf,WatchdogUSec";
 
     /** Parses the output for several units, which are separated by an empty line. */
     static List<UnitState> readAll(String shown) {
@@ -76,7 +78,8 @@ record UnitState(
                 names(values, "TriggeredBy"),
                 names(values, "Triggers"),
                 names(values, "WantedBy", "RequiredBy", "BoundBy"),
-                names(values, "ConsistsOf"));
+                names(values, "ConsistsOf"),
+                values.getOrDefault("WatchdogUSec", "0"));
     }
 
     static List<String> names(Map<String, String> values, String... properties) {
@@ -99,6 +102,11 @@ record UnitState(
     /** Whether it runs without a main process, as services of init scripts do. */
     boolean isHeadless() {
         return sub.equals("running") && mainPid.isEmpty();
+    }
+
+    /** Whether it is a service with processes, and systemd would not notice that they hang. */
+    boolean missesHangs() {
+        return id.endsWith(".service") && !isExited() && (watchdog.equals("0") || watchdog.equals("infinity"));
     }
 
     /** Whether the unit is active without a process. */

@@ -1,5 +1,6 @@
 package io.genericark.kithost.calls;
 
+import io.genericark.api.Health;
 import io.genericark.api.KitException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -27,6 +28,15 @@ final class CallError extends IOException {
 
     static CallError of(KitException thrown) {
         return new CallError(thrown.kind(), String.valueOf(thrown.getMessage()), null, null);
+    }
+
+    /** What it means in a check that does not catch it. */
+    Health asHealth() {
+        String why = String.valueOf(getMessage());
+        if (health == null) {
+            return Health.unknown(why);
+        }
+        return health.equals("failed") ? Health.failed(why) : Health.unanswered(why);
     }
 
     /** The members of the JSON object for the script. */

@@ -5,6 +5,7 @@ import io.genericark.http.Http;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,9 @@ import org.apache.hc.client5.http.impl.io.DefaultHttpClientConnectionOperator;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
+import org.apache.hc.client5.http.ssl.NoopHostnameVerifier;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
+import org.apache.hc.client5.http.ssl.TrustAllStrategy;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpHost;
@@ -28,6 +32,7 @@ import org.apache.hc.core5.http.URIScheme;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParserFactory;
 import org.apache.hc.core5.http.io.SocketConfig;
+import org.apache.hc.core5.ssl.SSLContexts;
 import org.apache.hc.core5.util.Timeout;
 
 /**
@@ -51,6 +56,22 @@ final class HttpExchange implements AutoCloseable {
 
     /** Sends a request, and waits for the head of its response. */
     static HttpExchange send(HttpRequest request, SSLContext tls) throws IOException, InterruptedException {
+        return send(request, new DefaultClientTlsStrategy(tls, HostnameVerificationPolicy.BUILTIN, (_, _) -> false));
+    }
+
+    /** For a request that has no secret, and whose answer is only a status. */
+    static HttpExchange sendToAnyServer(HttpRequest request)
+            throws IOException, InterruptedException, GeneralSecurityException {
+        SSLContext tls = SSLContexts.custom()
+                .loadTrustMaterial(TrustAllStrategy.INSTANCE)
+                .build();
+        return send(
+                request,
+                new DefaultClientTlsStrategy(tls, HostnameVerificationPolicy.CLIENT, NoopHostnameVerifier.INSTANCE));
+    }
+
+    private static HttpExchange send(HttpRequest request, TlsSocketStrategy tls)
+            throws IOException, InterruptedException {
         HttpHost server = request.server();
         Socket socket = new Addresses()
                 .open(server.getHostName(), DefaultSchemePortResolver.INSTANCE.resolve(server), Duration.ZERO);
@@ -67,8 +88,7 @@ final class HttpExchange implements AutoCloseable {
      * The library gets a connected socket. It would try the addresses of a name in turn, so that a silent one uses up the time of a check,
      * and report the error of the last one.
      */
-    private static CloseableHttpClient client(Socket socket, SSLContext tls) {
-        var secure = new DefaultClientTlsStrategy(tls, HostnameVerificationPolicy.BUILTIN, (_, _) -> false);
+    private static CloseableHttpClient client(Socket socket, TlsSocketStrategy secure) {
         var connections = new BasicHttpClientConnectionManager(
                 new DefaultHttpClientConnectionOperator(
                         _ -> socket, null, null, scheme -> URIScheme.HTTPS.same(scheme) ? secure : null),

@@ -47,6 +47,7 @@ final class ActionRun {
     private final TrackedResources resources;
 
     private @Nullable Supervision supervision;
+    private @Nullable RecoveryKit supervised;
     private volatile List<String> leftovers = List.of();
     private volatile Optional<Observation> observation = Optional.empty();
     private volatile @Nullable Thread thread;
@@ -164,6 +165,7 @@ final class ActionRun {
             updateForcedStop(result.observation());
         }
         observation = result.observation()
+                .map(seen -> Probing.completed(seen, Objects.requireNonNull(supervised)))
                 .map(seen -> context.forcedStops()
                         .map(stops -> seen.with(stops.of(seen)))
                         .orElse(seen));
@@ -224,12 +226,14 @@ final class ActionRun {
         try {
             Supervision chosen = resources.supervision(request, Declaration.of(kit));
             supervision = chosen;
+            supervised = kit;
             context.superviseBy(chosen);
             Optional<KitCall.Answer> refusal = prepare(kit).or(this::registerForcedStop);
+            var calls = new Calls(kit);
             return answer(
                     refusal.isPresent()
-                            ? chosen.refuse(new Calls(kit), reply(refusal.get()))
-                            : chosen.perform(new Calls(kit)));
+                            ? chosen.refuse(calls, reply(refusal.get()))
+                            : new Probing(calls, context, resources.children()).after(chosen.perform(calls)));
         } catch (Throwable e) {
             return whenThrown(e);
         }

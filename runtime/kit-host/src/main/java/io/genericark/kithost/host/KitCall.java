@@ -257,7 +257,7 @@ final class KitCall {
                 .orElse(true);
     }
 
-    private static Answer health(@Nullable Health health, HostContext ctx) {
+    static Answer health(@Nullable Health health, HostContext ctx) {
         return switch (health) {
             case null ->
                 Answer.of(

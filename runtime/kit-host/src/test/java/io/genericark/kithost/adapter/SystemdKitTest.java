@@ -15,6 +15,7 @@ import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.RecoveryKitContract;
 import io.genericark.api.StandbyCheck;
+import io.genericark.kithost.calls.StateCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -569,6 +570,33 @@ class SystemdKitTest extends RecoveryKitContract {
         crash("shaky");
         assertThat(kit.quickCheck(resource("shaky"))).isInstanceOf(Health.Failed.class);
         assertThat(kit.quickCheck(resource("shaky"))).as("once for each crash").isEqualTo(Health.healthy());
+    }
+
+    @Test
+    void anEarlierRestartBySystemdIsNoRepairOfAHang() throws Exception {
+        units.install("shaky.service", "[Service]", "ExecStart=/bin/sleep 1000", "Restart=always");
+        RecoveryKit kit = machine.kit("systemd:shaky");
+        kit.restore(resource("shaky"));
+        long restarted = crash("shaky");
+        assertThat(kit.quickCheck(resource("shaky"))).isInstanceOf(Health.Failed.class);
+        assertThat(kit.quickCheck(resource("shaky"))).isEqualTo(Health.healthy());
+
+        kit.recover(resource("shaky"));
+
+        assertThat(units.mainPid("shaky")).isPositive().isNotEqualTo(restarted);
+    }
+
+    @Test
+    void onlyAServiceWithProcessesAndWithoutAWatchdogMissesHangs() throws Exception {
+        units.install("watched.service", "[Service]", "ExecStart=/bin/sleep 1000", "WatchdogSec=1000");
+        units.install("once.service", "[Service]", "Type=oneshot", "RemainAfterExit=yes", "ExecStart=/bin/true");
+
+        for (String unit : List.of("sleeper", "watched", "once")) {
+            RecoveryKit kit = machine.kit("systemd:" + unit);
+            kit.restore(resource(unit));
+
+            assertThat(((StateCheck) kit).missesHangs()).as(unit).isEqualTo(unit.equals("sleeper"));
+        }
     }
 
     @Test

@@ -55,16 +55,20 @@ record NodeInspections(
         var timeoutMillis = action == KitAction.DEEP_CHECK || action == KitAction.SNAPSHOT
                 ? resource.policy().timeoutMillis(Action.RESTORE)
                 : resource.policy().timeoutMillis(Action.QUICK_CHECK);
+        var checksInService = action == KitAction.QUICK_CHECK
+                && state.statusOf(inspect.tag(), self).state().inService();
         try {
             var answer = KitAnswers.askingAgain(
                             action,
-                            () -> kitHosts.inspect(
-                                    inspect.tag().value(),
-                                    resource.id(),
-                                    resource.kit(),
-                                    action,
-                                    parameters,
-                                    timeoutMillis))
+                            () -> checksInService
+                                    ? kitHosts.checkInService(resource, parameters, timeoutMillis)
+                                    : kitHosts.inspect(
+                                            inspect.tag().value(),
+                                            resource.id(),
+                                            resource.kit(),
+                                            action,
+                                            parameters,
+                                            timeoutMillis))
                     .get(timeoutMillis + 5_000, TimeUnit.MILLISECONDS);
             var isTraced = action == KitAction.TRACE && answer.outcome() == Outcome.OK;
             var summary = isTraced

@@ -1,8 +1,8 @@
 package io.genericark.node.drill;
 
 import io.genericark.admin.AdminReply.RecordedDrill.Gap;
-import io.genericark.core.drill.Probe;
 import io.genericark.core.drill.agent.OutageMeter;
+import io.genericark.core.resource.Probe;
 import io.genericark.process.CommandRun;
 import io.genericark.process.Platform;
 import io.genericark.process.Threads;

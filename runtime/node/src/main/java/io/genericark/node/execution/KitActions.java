@@ -71,7 +71,8 @@ final class KitActions {
                         seen.hasNothingToRelease(),
                         Tracking.Type.valueOf(seen.type().name()),
                         false,
-                        seen.forcedStop().millis()))
+                        seen.forcedStop().millis(),
+                        seen.missesHangs()))
                 .orElse(Tracking.UNKNOWN);
     }
 }

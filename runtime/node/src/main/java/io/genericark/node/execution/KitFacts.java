@@ -16,6 +16,7 @@ import io.genericark.core.replication.Position;
 import io.genericark.core.replication.Standby;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Probe;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.candidates.Patience;
@@ -29,6 +30,7 @@ import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.MoveFacts;
 import io.genericark.kitclient.protocol.Observation;
+import io.genericark.kitclient.protocol.ProbeFacts;
 import io.genericark.kitclient.protocol.ServiceFacts;
 import io.genericark.node.common.MemberAddresses;
 import io.genericark.node.common.NodeSettings;
@@ -64,7 +66,8 @@ final class KitFacts {
                         CheckFacts.Policy.valueOf(
                                 resource.policy().checkAfterRemove().name()),
                         whenStopped(state.trackingOf(tag)),
-                        state.trackingOf(tag).runsByProcesses()),
+                        state.trackingOf(tag).runsByProcesses(),
+                        probe(resource.policy().probe())),
                 lostNodes(settings, state, resource),
                 Optional.of(timeouts(resource.policy())),
                 ended(state, tag, LastOwner.Ending.STOPPED),
@@ -73,6 +76,13 @@ final class KitFacts {
                 Patience.isUntouched(state, tag),
                 service(settings.self(), state, resource),
                 ownAddresses(settings).map(InetAddress::getHostAddress).toList());
+    }
+
+    private static Optional<ProbeFacts> probe(Probe probe) {
+        return probe.exists()
+                ? Optional.of(
+                        new ProbeFacts(ProbeFacts.Kind.valueOf(probe.kind().name()), probe.target()))
+                : Optional.empty();
     }
 
     private static Observation.Answer whenStopped(Tracking tracking) {

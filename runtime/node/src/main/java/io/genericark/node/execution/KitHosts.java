@@ -550,6 +550,20 @@ public final class KitHosts implements FencingAttempts.Host {
         return sender.inspect(state, new Inspection(tag, id, kit, action, parameters, timeoutMillis));
     }
 
+    /** Checks a resource that is in service here as a regular check does, with its probe, but changes nothing. */
+    public synchronized CompletableFuture<FromHost.Finished> checkInService(
+            Resource resource, Map<String, String> parameters, long timeoutMillis) {
+        return sender.inspectWithProbe(
+                state,
+                new Inspection(
+                        resource.tag().value(),
+                        resource.id(),
+                        resource.kit(),
+                        KitAction.QUICK_CHECK,
+                        parameters,
+                        timeoutMillis));
+    }
+
     /** Checks the resource of an earlier order, and changes nothing. */
     CompletableFuture<FromHost.Finished> probe(ActionOrder order) {
         return inspect(

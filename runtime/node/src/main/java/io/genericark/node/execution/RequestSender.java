@@ -327,11 +327,20 @@ final class RequestSender {
             String tag, String id, String kit, KitAction action, Map<String, String> parameters, long timeoutMillis) {}
 
     CompletableFuture<FromHost.Finished> inspect(KitHostState state, Inspection inspection) {
+        return inspect(state, inspection, facts.apply(inspection.tag()).withoutProbe());
+    }
+
+    CompletableFuture<FromHost.Finished> inspectWithProbe(KitHostState state, Inspection inspection) {
+        return inspect(state, inspection, facts.apply(inspection.tag()));
+    }
+
+    private CompletableFuture<FromHost.Finished> inspect(
+            KitHostState state, Inspection inspection, ClusterFacts known) {
         if (!(state instanceof Running running)) {
             return notRunning(state);
         }
         var answer = new CompletableFuture<FromHost.Finished>();
-        running.client().start(request(pending.inspection(answer), inspection));
+        running.client().start(request(pending.inspection(answer), inspection, known));
         return answer;
     }
 
@@ -343,11 +352,13 @@ final class RequestSender {
         var answer = new CompletableFuture<FromHost.Finished>();
         var number = pending.inspection(answer);
         traces.put(number, log);
-        running.client().start(request(number, inspection).withTrace());
+        running.client()
+                .start(request(number, inspection, facts.apply(inspection.tag()).withoutProbe())
+                        .withTrace());
         return answer.whenComplete((_, _) -> traces.remove(number));
     }
 
-    private ActionRequest request(long number, Inspection inspection) {
+    private ActionRequest request(long number, Inspection inspection, ClusterFacts known) {
         return new ActionRequest(
                 number,
                 inspection.tag(),
@@ -360,7 +371,7 @@ final class RequestSender {
                 inspection.timeoutMillis(),
                 0,
                 longestCallMillis,
-                facts.apply(inspection.tag()));
+                known);
     }
 
     CompletableFuture<FromHost.Described> describe(KitHostState state, String kit) {

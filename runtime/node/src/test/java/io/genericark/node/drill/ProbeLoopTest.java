@@ -2,8 +2,8 @@ package io.genericark.node.drill;
 
 import static org.awaitility.Awaitility.await;
 
-import io.genericark.core.drill.Probe;
 import io.genericark.core.drill.agent.OutageMeter;
+import io.genericark.core.resource.Probe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

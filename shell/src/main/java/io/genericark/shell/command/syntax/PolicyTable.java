@@ -38,6 +38,19 @@ public final class PolicyTable {
             How often the node checks the resource while it is in service.
             Each check runs the kit's `quickCheck`. A shorter interval detects a failed service sooner and costs more CPU time.
             Heartbeats detect a failed node, whatever this interval is."""),
+                    new Row<>("probe", PolicyType.PROBE, Policy::probe, Policy::withProbe, """
+                            A request that the running service must answer, in addition to the kit's check.
+                            Use it where the kit cannot notice a hang, as with a systemd unit. The probe runs after each `quickCheck` that passes,
+                            within `check-timeout`, also if the kit has no check. A start counts only when it passes. It never confirms a stop.
+
+                            - `http://127.0.0.1/health` passes with a status below 400. It follows no redirect, and accepts any certificate.
+                            - `localhost:6379` passes when the service has accepted the connection. That misses a deadlock behind a thread that
+                              still accepts, and any hang on Windows or behind a proxy such as Docker's. So prefer a URL or a command.
+                            - `command:redis-cli ping` passes with exit code 0. `sh` runs the line as the node's user, on Linux only.
+
+                            Silence counts as [unanswered](#unanswered). A refused connection, another status or another exit code is a
+                            [failure](#failures). An unknown host or command is only a warning.
+                            Only administrators can set a probe, but every role can read it, so let a command read its password from a file."""),
                     new Row<>("failures", PolicyType.count("1"), Policy::failuresToAct, Policy::withFailuresToAct, """
             How many checks in a row must fail before the node acts.
             With `failures=3` and `check-interval=10s`, the node tolerates two failed checks and acts on the third, about

@@ -4,6 +4,7 @@ import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.resource.FileSelection;
 import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Probe;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -62,6 +63,16 @@ public record PolicyType<V>(
                     "policy {} must be absolute paths or file names, such as /etc/app/node.conf,*.bak, or empty, not {}",
                     name,
                     value));
+
+    /** Its message does not repeat the value, which may have a password. */
+    static final PolicyType<Probe> PROBE = new PolicyType<>(
+            "URL",
+            "an http or https URL without a user, `HOST:PORT`, `command:LINE`, or off",
+            ProbeSyntax::parse,
+            ProbeSyntax::text,
+            (name, _) -> Message.of(
+                    "policy {} must be an http or https URL without a user or password, HOST:PORT such as localhost:80, command:LINE, or off",
+                    name));
 
     static final PolicyType<Long> AMOUNT = new PolicyType<>(
             "1MB", "a whole number such as 100, or a size such as 64kB or 1MB", Amounts::parse, Amounts::text);

@@ -1,7 +1,7 @@
-package io.genericark.core.drill;
+package io.genericark.core.resource;
 
 /**
- * How a drill asks the service, as a client would.
+ * How a drill or a check asks the service, as a client would.
  *
  * @param target HOST:PORT, a URL, or a line for the shell
  */
@@ -10,7 +10,7 @@ public record Probe(Kind kind, String target) {
 
     /** What counts as an answer. */
     public enum Kind {
-        /** No probe: the outage is the cluster's own view. */
+        /** No probe: only the kit's check counts, and the outage of a drill is the cluster's own view. */
         NONE,
         /** The connection is accepted. */
         TCP,
@@ -18,6 +18,11 @@ public record Probe(Kind kind, String target) {
         HTTP,
         /** A command that succeeds with exit code 0. It runs as the node's user. */
         COMMAND
+    }
+
+    /** Whether it has a target exactly if it needs one, and that is one line of text. */
+    public boolean isValid() {
+        return exists() != target.isBlank() && target.chars().noneMatch(Character::isISOControl);
     }
 
     public boolean exists() {
