@@ -130,6 +130,16 @@ public enum Safeguard {
     RESTORE_IS_CONFIRMED,
     /** A service that is silent on every node stays where it is. */
     SILENT_EVERYWHERE_STAYS,
+    /** Such a service is stopped and started again in the end. */
+    SILENT_STAY_ENDS,
+    /** A service that is silent for a few seconds does not count as hung. */
+    SHORT_SILENCE_IS_TOLERATED,
+    /** A repair that has not helped is not repeated while another node can take the service. */
+    FAILED_REPAIR_IS_NOT_REPEATED,
+    /** A service that declares a slow start has that time at a restart, too. */
+    SLOW_START_KEEPS_ITS_TIME,
+    /** A service that fails after it has run for a while may return at once to a node where it failed before. */
+    OLD_FAILURE_ALLOWS_FAILOVER,
     /** Time in which a node stood still or got no CPU counts neither against a service nor against the kit-host. */
     STALL_DOES_NOT_COUNT,
     /** A stall excuses timeouts for a limited time only, so that a service that hangs on a busy node is recovered. */

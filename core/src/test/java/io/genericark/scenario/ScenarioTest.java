@@ -76,13 +76,16 @@ class ScenarioTest {
         if (!expected.contains(MAY_HAVE_TWO)) {
             assertThat(actual).as("a resource runs on one node at most").doesNotContain(TWO_OWNERS);
         }
-        director.events().forEach(event -> isNumberedAndTranslated(event.message(), expected));
+        var quoted = QUOTED.matcher(expected)
+                .results()
+                .map(words -> String.valueOf(words.group(1)))
+                .toList();
+        director.events().forEach(event -> isNumberedAndTranslated(event.message(), quoted));
     }
 
     /** English may remain only where the script, or a simulated kit, has said it. */
-    private static void isNumberedAndTranslated(Message event, String script) {
-        var quoted = QUOTED.matcher(script).results().map(words -> String.valueOf(words.group(1)));
-        var japanese = Stream.concat(quoted, SIMULATED.stream())
+    private static void isNumberedAndTranslated(Message event, List<String> quoted) {
+        var japanese = Stream.concat(quoted.stream(), SIMULATED.stream())
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .reduce(Language.JAPANESE.text(event), (rest, words) -> rest.replace(words, "…"));
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param running the action that was started and has not answered
  * @param checkedNanos when an action last showed whether it is in service, or a process of it has exited
  * @param streak the quickChecks since the last healthy one
- * @param attempts restores with an unknown outcome, and recoveries, since the resource was last stable
+ * @param attempts actions with an unknown outcome, and repairs, since the resource was last stable
  * @param excusedNanos since when timeouts have not counted because the node stalled; {@link #NEVER} after a healthy check
  * @param tracking as of the kit-host's last answer
  */
@@ -27,16 +27,34 @@ public record LocalResource(
         int attempts,
         LastDeepCheck deep,
         long excusedNanos,
-        Tracking tracking)
+        Tracking tracking,
+        RepairProgress repair,
+        UsualTimes usual)
         implements LocalResourceBuilder.With {
     /** Never checked, or not checked again. */
     public static final long NEVER = Long.MAX_VALUE;
 
     public static final LocalResource OUT = new LocalResource(
-            new LocalState.Out(""), null, Lease.NONE, CheckStreak.NONE, 0, LastDeepCheck.NONE, NEVER, Tracking.UNKNOWN);
+            new LocalState.Out(""),
+            null,
+            Lease.NONE,
+            CheckStreak.NONE,
+            0,
+            LastDeepCheck.NONE,
+            NEVER,
+            Tracking.UNKNOWN,
+            RepairProgress.NONE,
+            UsualTimes.UNKNOWN);
 
     public static LocalResource out(String reason) {
         return OUT.with(new LocalState.Out(reason));
+    }
+
+    /** Nothing of it runs any more. A restart goes on with what is known about the resource. */
+    public LocalResource stopped(String warning) {
+        return repair.stage() == RepairProgress.Stage.STOPPING
+                ? with(new LocalState.Out(warning)).withRepair(repair.at(RepairProgress.Stage.STARTING))
+                : out(warning);
     }
 
     /** Whether a started action is being cancelled. */
@@ -171,6 +189,7 @@ public record LocalResource(
                 .running(null)
                 .checkedNanos(now)
                 .streak(checks)
+                .repair(repair.isRestart() ? repair.at(RepairProgress.Stage.ON_TRIAL) : repair)
                 .build();
     }
 
@@ -224,10 +243,17 @@ public record LocalResource(
         return in(now, nextCheck, Message.of(MessageId.CHECK_INCONCLUSIVE, Message.unstructured(why)), null, streak);
     }
 
-    /** Keeps the resource in service after a check that the service did not answer. */
-    public LocalResource unanswered(long now, long nextCheck, int enough, String why) {
-        var checks = streak.withoutAnswer(sinceChecked(now));
-        var note = Message.of(MessageId.CHECK_UNANSWERED, checks.unanswered(), enough, Message.unstructured(why));
+    /** Keeps the resource in service after a check that the service did not answer. Each new warning is an event, so the last one stays. */
+    public LocalResource unanswered(long now, long nextCheck, CheckStreak checks, int enough, String why) {
+        var note = checks.unanswered() >= enough
+                        && state instanceof LocalState.In in
+                        && in.warning().is(MessageId.CHECK_UNANSWERED)
+                ? in.warning()
+                : Message.of(
+                        MessageId.CHECK_UNANSWERED,
+                        Math.min(checks.unanswered(), enough),
+                        enough,
+                        Message.unstructured(why));
         return in(now, nextCheck, note, null, checks);
     }
 

@@ -17,11 +17,13 @@ public sealed interface LocalState {
     /**
      * A restore has reported success: a quickCheck shows whether the resource is in service.
      *
+     * @param startedNanos when the restore began
      * @param untilNanos when the time of the restore is over, which includes that a check confirms it
      * @param warning what the restore warned of
      * @param note what the first check that did not confirm it found; empty before that
      */
-    public record Restored(long untilNanos, long nextCheckNanos, String warning, Message note) implements LocalState {
+    public record Restored(long startedNanos, long untilNanos, long nextCheckNanos, String warning, Message note)
+            implements LocalState {
         @Override
         public String reason() {
             return note.text();
@@ -71,26 +73,14 @@ public sealed interface LocalState {
     }
 
     /**
-     * The service has left too many quickChecks in a row unanswered; see {@code SilentService}.
+     * The service has not answered since its start, and has failed on every other node; see {@code SilentService}.
      *
-     * @param times how many
+     * @param untilNanos until when it stays
      * @param why there was no answer
      */
-    public record Silent(long nextCheckNanos, int times, String why, Stage stage) implements LocalState {
-        /** What is done about it. */
-        public enum Stage {
-            RECOVER_PENDING,
-            RECOVER_TRIED,
-            /** No other node is left to try. */
-            STAYS
-        }
-
-        public Silent at(Stage next) {
-            return new Silent(nextCheckNanos, times, why, next);
-        }
-
+    public record Silent(long untilNanos, long nextCheckNanos, String why) implements LocalState {
         public Silent checkedNextAt(long nanos) {
-            return new Silent(nanos, times, why, stage);
+            return new Silent(untilNanos, nanos, why);
         }
 
         @Override
@@ -99,9 +89,7 @@ public sealed interface LocalState {
         }
 
         Message message() {
-            return stage == Stage.STAYS
-                    ? Message.of(MessageId.SILENT_SERVICE_STAYS, Message.unstructured(why))
-                    : Message.of(MessageId.SERVICE_SILENT, times, Message.unstructured(why));
+            return Message.of(MessageId.SILENT_SERVICE_STAYS, Message.unstructured(why));
         }
     }
 

@@ -115,6 +115,15 @@ public record Policy(
         return bounded(checkIntervalMillis);
     }
 
+    /**
+     * How long the service may be silent before it counts as hung: until shortly before the last of its unanswered checks would be due. With
+     * the defaults, that outlasts a stall of 15 s, and leaves time for a restart within half a minute.
+     */
+    public long silenceMillis() {
+        var perCheck = Math.max(intervalMillis(), timeoutMillis(Action.QUICK_CHECK));
+        return Math.clamp((long) ((unansweredToAct - 1.0) * perCheck) - 3_000, 0, LONGEST_MILLIS);
+    }
+
     private static long bounded(long millis) {
         return Math.clamp(millis, 1, LONGEST_MILLIS);
     }

@@ -139,6 +139,8 @@ public enum Feature {
     AWAITED_RELEASE_STEPS(11),
     /** All services stop in order before the stop of a node ends the quorum ({@link QuorumEnd}). */
     ORDERLY_QUORUM_END(11),
+    /** A service that fails on its last node returns without a pause to the nodes where it failed long ago. */
+    OLD_FAILURES_HEAL(11),
     ;
 
     /** The newest format level that this version knows. A cluster below it has not finished its upgrade. */

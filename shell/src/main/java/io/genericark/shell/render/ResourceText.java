@@ -205,10 +205,10 @@ public final class ResourceText {
                 Message.of(
                         policy.unansweredToAct() == 0
                                 ? "every {}, acts after {} failures in a row"
-                                : "every {}, acts after {} failures in a row, or {} checks in a row without an answer",
+                                : "every {}, acts after {} failures in a row, or after {} without an answer",
                         seconds(policy.checkIntervalMillis()),
                         policy.failuresToAct(),
-                        policy.unansweredToAct()));
+                        seconds(Math.max(policy.silenceMillis(), policy.checkTimeoutMillis()))));
         line(
                 "deep check",
                 policy.deepCheckMillis() == 0

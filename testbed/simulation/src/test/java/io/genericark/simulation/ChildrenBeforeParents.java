@@ -4,8 +4,10 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.LocalState;
+import io.genericark.core.node.RepairProgress;
 import io.genericark.core.node.StepResult;
 import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
@@ -16,8 +18,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A restore starts only when all children are in service and checked; a remove starts only when all parents are out. Judged by what
- * really runs, as far as the node can know it.
+ * A restore starts only when all children are in service and checked; a remove starts only when all parents are out, unless it
+ * restarts a daemon or an external resource. Judged by what really runs, as far as the node can know it.
  */
 final class ChildrenBeforeParents implements Invariant {
     private record Instance(NodeId node, Tag tag) {}
@@ -78,8 +80,14 @@ final class ChildrenBeforeParents implements Invariant {
             }
             case REMOVE -> {
                 unknowable.remove(instance);
+                var local = Objects.requireNonNull(machine.process()).view().local(order.tag());
+                var restartsAlone = local.repair().stage() == RepairProgress.Stage.STOPPING
+                        && Set.of(Tracking.Type.DAEMON, Tracking.Type.EXTERNAL)
+                                .contains(local.tracking().type());
                 for (var parent : Hierarchies.parents(cluster, order.tag())) {
-                    if (machine.acting.has(parent) && (earlierParents == null || earlierParents.contains(parent))) {
+                    if (!restartsAlone
+                            && machine.acting.has(parent)
+                            && (earlierParents == null || earlierParents.contains(parent))) {
                         throw new Violation(
                                 this,
                                 world,

@@ -88,6 +88,11 @@ final class KitHost {
             machine.trueStates.started(order.tag());
             machine.acting.set(order.tag(), RunningResources.Condition.PARTLY);
         }
+        if (world.sickService != null) {
+            var drawn = world.sickService.answer(machine.id, order);
+            answer(order, drawn.afterNanos(), drawn.result());
+            return;
+        }
         var timeout = order.timeoutMillis();
         if (world.isCalm() || !world.chance.happens(world.plan.kitTroubleMillionths() / 1e6)) {
             answer(order, world.chance.mostlyShort(2, Math.min(800, timeout)), usual(order));

@@ -35,7 +35,9 @@ final class Mutation {
     static void run(Safeguard removed, long seed, Set<Safeguard> kept) {
         var copy = ForkWorld.SAFEGUARDS.get(removed);
         var cables = PulledCables.SAFEGUARDS.get(removed);
-        if (cables != null) {
+        if (SickServiceRun.SAFEGUARDS.contains(removed)) {
+            new SickServiceRun(seed, kept, Trace.none()).run(2 * SickServiceRun.HOUR);
+        } else if (cables != null) {
             new PulledCables(cables, seed, kept, Trace.none()).run();
         } else if (copy == null) {
             var world = world(removed, seed, kept, Trace.none());
@@ -327,6 +329,12 @@ final class Mutation {
                     VOTE_RESTS_AFTER_LEASE,
                     RELEASED_AFTER_RELEASE,
                     WATCH_AFTER_YIELD -> throw new IllegalArgumentException(removed + " needs PulledCables");
+            case SILENT_STAY_ENDS,
+                    SHORT_SILENCE_IS_TOLERATED,
+                    FAILED_REPAIR_IS_NOT_REPEATED,
+                    SLOW_START_KEEPS_ITS_TIME,
+                    OLD_FAILURE_ALLOWS_FAILOVER ->
+                throw new IllegalArgumentException(removed + " needs a SickServiceRun");
             case JOIN_WHEN_ANSWERED,
                     LEASE_FROM_SEND,
                     RELEASE_AT_LEASE_END,

@@ -61,9 +61,7 @@ final class SilentResource {
         }
         var local = process.view().local(other);
         var hasSettled = is(other)
-                ? local.state() instanceof LocalState.Silent silent
-                        && silent.stage() == LocalState.Silent.Stage.STAYS
-                        && hasAnotherNode(other)
+                ? local.state() instanceof LocalState.Silent && hasAnotherNode(other)
                 : !local.isIn() || owner.acting.works(other); // it waits for what it needs
         return hasSettled ? null : other + " is silent or needs what is silent, and is " + local.state();
     }

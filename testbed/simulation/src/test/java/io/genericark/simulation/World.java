@@ -99,6 +99,10 @@ final class World {
     @Nullable
     ReplicatedDatabase database;
 
+    /** Answers all actions of kits, if there is one. */
+    @Nullable
+    SickService sickService;
+
     /** What a node does when it loses quorum, which is the same on all nodes. */
     final QuorumLoss quorumLoss;
 

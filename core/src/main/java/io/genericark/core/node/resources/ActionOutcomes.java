@@ -20,19 +20,19 @@ import java.util.TreeMap;
  * <pre>
  *                   OK         FAILED                TIMED_OUT, UNKNOWN    UNANSWERED            INDETERMINATE
  * restore           Restored   Failed                Failed                Failed                Unsure: check first
- * quickCheck        In         n in a row: Failed    In with a warning     m in a row: Silent    In with a warning
- *   when Restored   In         checked again, Failed In with a warning     checked again, Silent In with a warning
- *     and failed    In         checked again, Failed checked again, Failed checked again, Silent checked again, Failed
+ * quickCheck        In         n in a row: Failed    In with a warning     checked again, Failed In with a warning
+ *   when Restored   In         checked again, Failed In with a warning     checked again, Failed In with a warning
+ *     and failed    In         checked again, Failed checked again, Failed checked again, Failed checked again, Failed
  *   when Adopted    In         NotIn: restore again  In with a warning     In with a warning     In with a warning
  *   when Unsure     In         NotIn: restore again  NotIn: restore again  NotIn: restore again  NotIn: restore again
- *   when Recovered  In         checked again, Failed In with a warning     m in a row: Silent    In with a warning
+ *   when Recovered  In         checked again, Failed In with a warning     checked again, Failed In with a warning
  *   when Silent     In         as when In            Silent                Silent                Silent
  * recover           Recovered  Failed                Failed                Failed                Failed
  *   of a drift      In         In with a warning     In with a warning     In with a warning     In with a warning
  * </pre>
  *
- * The states are those of {@link LocalState}. What follows Restored is in {@link RestoredService}, what follows Recovered in
- * {@link RecoveredService}, what follows Silent in {@link SilentService}, what follows a remove in {@link StopRule},
+ * The states are those of {@link LocalState}. What follows Restored is in {@link RestoredService}, what follows Failed and Recovered in
+ * {@link Repairs}, what follows a missing answer in {@link SilentService}, what follows a remove in {@link StopRule},
  * and what follows a failure during a maintenance in {@link DeferredFailure}. After a quickCheck with the outcome DRIFTED the resource is In
  * with a warning, and a recover follows. After a restore or recover with the outcome NOT_STARTED it has failed, and no remove follows.
  * An action that was cancelled, or whose kit-host ended, leaves it Unsure. A restore, remove or recover that cannot be stopped at its
@@ -54,10 +54,10 @@ public final class ActionOutcomes {
             var running = local.running();
             var resource = step.cluster.resources().get(tag);
             if (running != null && running.actionId() == answer.actionId() && resource != null) {
-                var result = answer.result();
+                var result = SilentService.whenCutShort(step, resource, local, answer.result());
                 var excused = Stalls.excuse(step, resource, local, result);
                 var next = excused != null ? excused : after(step, resource, local, running.action(), result);
-                step.locals.put(tag, Stalls.answered(next, running.action(), result));
+                step.locals.put(tag, Stalls.answered(Repairs.afterRestart(next), running.action(), result));
             }
         });
     }
@@ -74,7 +74,7 @@ public final class ActionOutcomes {
             case RECOVER ->
                 local.state() instanceof LocalState.In in
                         ? repaired(step, resource, local, in, result)
-                        : recovered(step, local, result);
+                        : Repairs.recovered(step, resource, local, result);
         };
     }
 
@@ -109,18 +109,21 @@ public final class ActionOutcomes {
             return Adoption.unconfirmed(step, resource, local, outcome, result.reason());
         }
         return switch (outcome) {
-            case OK -> local.in(step.now, nextCheck(step, resource), warning(local, result));
+            case OK -> Repairs.confirmed(step, local).in(step.now, nextCheck(step, resource), warning(local, result));
             case UNSUPPORTED -> local.in(step.now, LocalResource.NEVER, warning(local, result));
-            case DRIFTED -> local.drifted(step.now, nextCheck(step, resource), result.reason());
-            case FAILED, NOT_STARTED ->
-                local.state() instanceof LocalState.Restored restored
-                        ? RestoredService.unconfirmed(step, resource, local, restored, result)
+            case DRIFTED ->
+                Repairs.confirmed(step, local).drifted(step.now, nextCheck(step, resource), result.reason());
+            case FAILED, NOT_STARTED, UNANSWERED -> {
+                if (local.state() instanceof LocalState.Restored restored) {
+                    yield RestoredService.unconfirmed(step, resource, local, restored, result);
+                } else if (local.state() instanceof LocalState.Recovered recovered) {
+                    yield Repairs.unconfirmed(step, local, recovered, result);
+                }
+                yield outcome == ActionResult.Outcome.UNANSWERED
+                        ? SilentService.unanswered(step, resource, local, result.reason())
                         : checkFailed(step, resource, local, result.reason());
+            }
             case CANCELLED, POSTPONED -> local.idle();
-            case UNANSWERED ->
-                local.state() instanceof LocalState.Restored restored
-                        ? RestoredService.unconfirmed(step, resource, local, restored, result)
-                        : SilentService.unanswered(step, resource, local, result.reason());
             case UNKNOWN, INDETERMINATE, TIMED_OUT ->
                 local.state() instanceof LocalState.Restored restored
                                 && local.streak().failures() > 0
@@ -156,9 +159,6 @@ public final class ActionOutcomes {
     private static LocalResource checkFailed(NodeStep step, Resource resource, LocalResource local, String why) {
         var enough = resource.policy().failuresToAct();
         var failed = local.checkFailed(step.now, nextCheck(step, resource), enough, why);
-        if (local.state() instanceof LocalState.Recovered recovered) {
-            return RecoveredService.unconfirmed(step, local, recovered, failed, why);
-        }
         return failed.failures() >= enough ? failed.failed(Action.QUICK_CHECK, why) : failed;
     }
 
@@ -183,31 +183,6 @@ public final class ActionOutcomes {
             case FAILED, NOT_STARTED, DRIFTED, UNKNOWN, UNANSWERED, INDETERMINATE, TIMED_OUT ->
                 local.stillDrifted(step.now, next, before.reason() + "; recover: " + result.reason());
         };
-    }
-
-    private static LocalResource recovered(NodeStep step, LocalResource local, ActionResult result) {
-        var check = local.state() instanceof LocalState.Failed failed ? failed.action() : Action.QUICK_CHECK;
-        var warning = result.warning().isEmpty() ? "" : result.warning() + "; ";
-        var reason = warning + result.reason() + "; " + check.word() + " before that: "
-                + local.state().reason();
-        return switch (result.outcome()) {
-            case OK -> RecoveredService.of(step, local, result.warning());
-            case POSTPONED -> local.idle();
-            case CANCELLED -> RecoveredService.interrupted(step, local, "recover was cancelled");
-            case UNSUPPORTED ->
-                local.state() instanceof LocalState.Silent
-                        ? local.idle()
-                        : giveUp(local, check, local.state().reason());
-            case NOT_STARTED -> local.with(new LocalState.NotStarted(Action.RECOVER, reason));
-            case FAILED, DRIFTED, UNKNOWN, UNANSWERED, INDETERMINATE, TIMED_OUT ->
-                giveUp(local, Action.RECOVER, reason);
-        };
-    }
-
-    /** FAILED without another recover: all attempts count as used. */
-    static LocalResource giveUp(LocalResource local, Action action, String reason) {
-        return local.withAttempts(Math.max(local.attempts(), ResourceReconciler.ATTEMPTS))
-                .failed(action, reason);
     }
 
     public static void kitHostDied(NodeStep step, NodeEvent.KitHostDied died) {
@@ -247,7 +222,7 @@ public final class ActionOutcomes {
             case RECOVER ->
                 local.state() instanceof LocalState.In in
                         ? local.stillDrifted(step.now, nextCheck(step, resource), in.reason() + "; " + why)
-                        : RecoveredService.interrupted(step, local, why);
+                        : Repairs.interrupted(step, local, why);
             case REMOVE ->
                 again
                         ? local.attempted().with(new LocalState.Unsure(why))

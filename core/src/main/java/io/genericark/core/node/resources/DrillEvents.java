@@ -3,6 +3,7 @@ package io.genericark.core.node.resources;
 import io.genericark.core.node.LocalState;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.RepairProgress;
 import io.genericark.core.resource.Action;
 
 /** What a drill changes in a node's knowledge of a resource. */
@@ -26,6 +27,7 @@ public final class DrillEvents {
                 e.tag(),
                 (_, local) -> local.state() instanceof LocalState.Failed
                         ? local
-                        : local.withAttempts(Math.min(local.attempts(), e.attempts())));
+                        : local.withAttempts(Math.min(local.attempts(), e.attempts()))
+                                .withRepair(local.isIn() ? RepairProgress.NONE : local.repair()));
     }
 }

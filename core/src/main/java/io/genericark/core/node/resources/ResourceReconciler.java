@@ -16,6 +16,7 @@ import io.genericark.core.node.LocalState;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeStep;
 import io.genericark.core.node.ReconcileQueue;
+import io.genericark.core.node.RepairProgress;
 import io.genericark.core.node.resources.BusyHierarchies.Strategy;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
@@ -32,6 +33,7 @@ import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Brings the hierarchies that this node owns to their desired state: children are restored first, parents are removed first.
@@ -49,11 +51,11 @@ import java.util.Objects;
  * Restored    restore has reported success       quickCheck, repeated          In; Failed or Silent when its time is over
  * Unsure      an action has an unknown outcome   quickCheck                    In, NotIn
  * Adopted     left running while ark was down    quickCheck                    In, NotIn
- * In          in service                         checks; recover of a drift    In, Failed, Silent
- * Failed      a check or an action has failed    recover after a check,        Recovered, Failed, NotStarted
+ * In          in service                         checks; recover of a drift    In, Failed
+ * Failed      a check or an action has failed    repair after a check,         Recovered, Stopping, Failed, NotStarted
  *                                                or else give up               not wanted any more
- * Recovered   recover has ended                  quickCheck, repeated          In, Failed, Silent
- * Silent      too many checks had no answer      recover once, then give up    Recovered, In, Failed
+ * Recovered   recover has ended                  quickCheck, repeated          In, Failed
+ * Silent      no answer since its start          checks, then give up          In, Failed
  * NotStarted  failed, and nothing runs here      give up                       not wanted any more
  * GaveWay     restore left it to another node    report that                   not wanted any more
  * Deferred    failed during a maintenance        quickCheck, if monitored      In; afterwards Failed, NotIn or Out
@@ -62,9 +64,8 @@ import java.util.Objects;
  * Blocked     a stop has failed, it may run      report that, then check       Unsure
  * </pre>
  *
- * <p>To <i>give up</i> is to submit {@link Command.GiveUp}. The cluster then ends the placement, and looks for another node. A failed check
- * is recovered instead if the policy allows it, up to {@link #ATTEMPTS} times. During a maintenance, Failed, Silent and NotStarted become
- * Deferred.
+ * <p>To <i>give up</i> is to submit {@link Command.GiveUp}. The cluster then ends the placement, and looks for another node. {@link Repairs} decides
+ * that, and a resource that it restarts is not wanted until it is Out. During a maintenance, Failed and NotStarted become Deferred.
  *
  * <p>When a resource is <i>not wanted</i>, a running restore, check or recover is cancelled, and {@link ResourceRemoval} takes over:
  *
@@ -85,7 +86,7 @@ public final class ResourceReconciler {
     /** After this time in service a hierarchy counts as stable, and old failures are forgotten. */
     static final long STABLE_NANOS = 600_000_000_000L;
 
-    /** This many unknown outcomes and recoveries count as a failure, unless the resource was stable in between. */
+    /** This many unknown outcomes and repairs count as a failure, unless the resource was stable in between. */
     static final int ATTEMPTS = 3;
 
     /** The kit-host ends an action at its deadline. A kit-host that has not answered this much later is stuck. */
@@ -119,7 +120,8 @@ public final class ResourceReconciler {
         if (placement.isOwnedBy(step.self, step.incarnation)) {
             if (!waits(step, placement)) {
                 var strategy = BusyHierarchies.strategy(step, hierarchy);
-                hierarchy.members().forEach(tag -> drive(step, tag, placement, strategy));
+                var restarted = Repairs.toStop(step, hierarchy, placement);
+                hierarchy.members().forEach(tag -> drive(step, tag, placement, strategy, restarted));
             }
             report(step, hierarchy, placement);
         } else if (placement.isUnprotectedOn(step.self)) {
@@ -135,15 +137,19 @@ public final class ResourceReconciler {
                 && step.keeps(Safeguard.RESTORE_AFTER_RELEASE);
     }
 
-    private static void drive(NodeStep step, Tag tag, Placement placement, Strategy strategy) {
+    private static void drive(NodeStep step, Tag tag, Placement placement, Strategy strategy, Set<Tag> restarted) {
         var resource = step.cluster.resources().get(tag);
         if (resource == null) {
             return;
         }
-        var wanted = placement.phase() == Phase.PLACED
+        var stays = placement.phase() == Phase.PLACED
                 && resource.wanted()
                 && !OrderlyRemoval.isDue(step)
                 && strategy != Strategy.REMOVE;
+        if (!stays && step.local(tag).repair().isRestart()) {
+            step.locals.put(tag, step.local(tag).withRepair(RepairProgress.NONE));
+        }
+        var wanted = stays && !restarted.contains(tag);
         if (wanted && step.local(tag).state() instanceof LocalState.Stopping) {
             step.locals.put(tag, StoppingService.callOff(step.local(tag)));
         }
@@ -201,7 +207,7 @@ public final class ResourceReconciler {
                 }
             }
             case LocalState.In in -> check(step, resource, local, in, placement);
-            case LocalState.Silent _ -> SilentService.drive(step, resource, local, placement);
+            case LocalState.Silent silent -> SilentService.drive(step, resource, silent, placement);
             case LocalState.Blocked blocked -> {
                 // report it first: if this node is lost, the cluster remembers only what was reported
                 if (placement.release().blocked().containsKey(resource.tag())) {
@@ -209,16 +215,7 @@ public final class ResourceReconciler {
                     bringIn(step, resource, step.local(resource.tag()), placement);
                 }
             }
-            case LocalState.Failed failed -> {
-                if (!DeferredFailure.mayReact(step, resource)) {
-                    step.locals.put(resource.tag(), DeferredFailure.of(step, resource, local, failed));
-                } else if (!isRecoverable(resource, local)) {
-                    giveUp(step, resource, placement, failed.action(), failed.reason());
-                } else if (childrenIn) {
-                    step.locals.put(resource.tag(), local.attempted());
-                    start(step, resource, Action.RECOVER, placement);
-                }
-            }
+            case LocalState.Failed failed -> Repairs.drive(step, resource, failed, placement);
             case LocalState.Deferred deferred -> DeferredFailure.drive(step, resource, local, deferred, placement);
             case LocalState.NotStarted failed -> {
                 if (DeferredFailure.mayReact(step, resource)) {
@@ -296,13 +293,6 @@ public final class ResourceReconciler {
                 new Command.GiveUp(step.self, step.incarnation, placement.epoch(), tag, action, reason, silentMillis));
     }
 
-    private static boolean isRecoverable(Resource resource, LocalResource local) {
-        return local.state() instanceof LocalState.Failed failed
-                && (failed.action() == Action.QUICK_CHECK || failed.action() == Action.DEEP_CHECK)
-                && resource.policy().localRecovery() == LocalRecovery.ON
-                && local.attempts() < ATTEMPTS;
-    }
-
     /** True when {@link Command.GiveUp} reports the failure, so that no other report is needed. */
     private static boolean isGivenUp(NodeStep step, Tag tag, Placement placement) {
         var resource = step.cluster.resources().get(tag);
@@ -315,12 +305,17 @@ public final class ResourceReconciler {
                         || local.state() instanceof LocalState.GaveWay)
                 && local.running() == null
                 && DeferredFailure.mayReact(step, resource)
-                && !isRecoverable(resource, local);
+                && !Repairs.isDue(step, resource, local);
     }
 
     static void start(NodeStep step, Resource resource, Action action, Placement placement) {
         var id = ++step.lastActionId;
-        var timeoutMillis = resource.policy().timeoutMillis(action);
+        var timeoutMillis = switch (action) {
+            case RESTORE -> Repairs.startMillis(step, resource, step.local(resource.tag()));
+            case QUICK_CHECK -> SilentService.checkMillis(resource.policy(), step.local(resource.tag()));
+            case REMOVE, RECOVER, PROBE, DEEP_CHECK, PREPARE_MOVE ->
+                resource.policy().timeoutMillis(action);
+        };
         step.locals.put(
                 resource.tag(),
                 step.local(resource.tag()).starting(id, action, step.now, step.now + timeoutMillis * 1_000_000));

@@ -26,8 +26,9 @@ public final class ResourceRemoval {
     private ResourceRemoval() {}
 
     static void takeOut(NodeStep step, Resource resource, LocalResource local, Placement placement) {
-        var parentsOut = Hierarchies.parents(step.cluster, resource.tag()).stream()
-                .allMatch(p -> step.local(p).isOut());
+        var parentsOut = Repairs.restartsAlone(local)
+                || Hierarchies.parents(step.cluster, resource.tag()).stream()
+                        .allMatch(p -> step.local(p).isOut());
         switch (local.state()) {
             case LocalState.Out _ -> {}
             case LocalState.Stopping _ -> StoppingService.drive(step, resource, local, placement);

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 
 /**
- * A resource is checked, recovered and removed with the parameters that it was restored with, whatever was configured since. The node
+ * A resource is checked, repaired and removed with the parameters that it was restored with, whatever was configured since. The node
  * reports where the two differ, so that every node can show it.
  */
 final class RestoredParameters {
@@ -26,7 +26,10 @@ final class RestoredParameters {
      */
     static SortedMap<String, String> pin(NodeStep step, Resource resource, Action action) {
         var tag = resource.tag();
-        var isNew = action == Action.RESTORE && step.local(tag).state() instanceof LocalState.Out;
+        var local = step.local(tag);
+        var isNew = action == Action.RESTORE
+                && local.state() instanceof LocalState.Out
+                && !local.repair().isRestart();
         if (isNew || !step.restoredWith.containsKey(tag)) {
             step.restoredWith.put(tag, isNew ? resource.parametersOn(step.self) : logged(step, resource));
         }
@@ -65,7 +68,8 @@ final class RestoredParameters {
     }
 
     private static SortedMap<String, String> here(NodeStep step, Resource resource) {
-        return step.local(resource.tag()).isOut() ? resource.parametersOn(step.self) : inUse(step, resource);
+        var local = step.local(resource.tag());
+        return local.isOut() && !local.repair().isRestart() ? resource.parametersOn(step.self) : inUse(step, resource);
     }
 
     /** True when the log knows the parameters of everything that runs here. */

@@ -33,8 +33,8 @@ final class RestoredService {
     static LocalResource of(NodeStep step, Resource resource, LocalResource local, ActionResult result) {
         var running = local.running();
         return running != null && step.keeps(Safeguard.RESTORE_IS_CONFIRMED)
-                ? local.with(
-                        new LocalState.Restored(running.deadlineNanos(), step.now, result.warning(), Message.EMPTY))
+                ? local.with(new LocalState.Restored(
+                        running.startedNanos(), running.deadlineNanos(), step.now, result.warning(), Message.EMPTY))
                 : local.in(step.now, ActionOutcomes.nextCheck(step, resource), result.warning());
     }
 
@@ -55,8 +55,11 @@ final class RestoredService {
     static LocalResource unconfirmed(
             NodeStep step, Resource resource, LocalResource local, LocalState.Restored restored, ActionResult result) {
         var silent = result.outcome() == ActionResult.Outcome.UNANSWERED;
-        var checks = silent ? local.streak().withoutAnswer(0) : local.streak().withFailure(0);
-        var enough = !silent || checks.unanswered() >= resource.policy().unansweredToAct();
+        var checks =
+                silent ? local.streak().withoutAnswer(0, 0) : local.streak().withFailure(0);
+        var isRestart = local.repair().isRestart();
+        var enough =
+                !silent || isRestart || checks.unanswered() >= resource.policy().unansweredToAct();
         // otherwise they may only have asked another program to start the service
         var hasEnded = result.outcome() == ActionResult.Outcome.FAILED
                 && result.tracking().processes() == Tracking.Processes.ENDED_EARLY
@@ -68,14 +71,19 @@ final class RestoredService {
                     : restored.note();
             var next = step.now + pauseNanos(checks);
             var last = step.now < restored.untilNanos() ? Math.min(next, restored.untilNanos()) : next;
-            return local.with(new LocalState.Restored(restored.untilNanos(), last, restored.warning(), reason), checks);
+            return local.with(
+                    new LocalState.Restored(
+                            restored.startedNanos(), restored.untilNanos(), last, restored.warning(), reason),
+                    checks);
         }
-        if (silent) {
+        if (silent && !isRestart) {
             return SilentService.afterRestore(step, resource, local, checks, result.reason());
         }
         var warning = restored.warning().isEmpty() ? "" : " and warned: " + restored.warning();
+        var seconds = Math.round((restored.untilNanos() - restored.startedNanos()) / 1e9);
+        var limit = hasEnded || isRestart ? "" : " (restore-timeout is " + seconds + " s)";
         return local.failed(
-                Action.RESTORE, "it reported success" + warning + ", but quickCheck fails: " + result.reason());
+                Action.RESTORE, "it reported success" + warning + ", but quickCheck fails: " + result.reason() + limit);
     }
 
     private static long pauseNanos(CheckStreak checks) {

@@ -83,7 +83,7 @@ public final class Stalls {
                         ? ActionOutcomes.checkInconclusive(step, resource, excused, why)
                         : excused.idle();
             case RESTORE -> excused.with(new LocalState.Unsure(why));
-            case RECOVER -> local.isIn() ? null : RecoveredService.interrupted(step, excused, why);
+            case RECOVER -> local.isIn() ? null : Repairs.interrupted(step, excused, why);
             case PROBE -> StoppingService.probed(step, resource, excused, StopProgress.Probe.LOST);
             case REMOVE, DEEP_CHECK, PREPARE_MOVE -> null;
         };

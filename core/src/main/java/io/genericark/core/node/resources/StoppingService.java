@@ -187,7 +187,7 @@ final class StoppingService {
             case BLOCKED -> block(step, resource, local, stop);
             case STOPPED -> {
                 step.emit(new Effect.Stopped(resource.tag()));
-                yield LocalResource.out(stop.warning());
+                yield local.stopped(stop.warning());
             }
         };
     }

@@ -15,12 +15,14 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Preconditions;
+import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.rules.candidates.Patience;
 import io.genericark.core.rules.releases.LastOwners;
 import io.genericark.core.rules.scheduler.AutomaticSwitchback;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -32,6 +34,8 @@ import java.util.TreeSet;
  * state does not lift a block.
  */
 public final class OwnerCommands {
+
+    private static final long HEALING_MILLIS = 60_000;
 
     private OwnerCommands() {}
 
@@ -144,6 +148,9 @@ public final class OwnerCommands {
         var why = Message.of(MessageId.GIVEN_UP, c.action().word(), c.tag(), c.node(), reason);
         tx.status(
                 c.tag(), c.node(), ResourceState.OSF, tx.has(Feature.MESSAGE_CODES) ? reason : c.reason(), tx.atMillis);
+        if (mayHaveHealed(tx, hierarchy, c)) {
+            tx.placement(hierarchy, p -> p.withFailedOn(new TreeMap<>()));
+        }
         tx.placement(hierarchy, p -> p.failedOn(c.node(), why).releasing(null, why, tx.atMillis));
         var unchanged = c.unchanged();
         tx.placement(
@@ -153,6 +160,16 @@ public final class OwnerCommands {
                                 ? p.givingWay().withUntouched(new TreeSet<>())
                                 : p.givingWay().by(c.node(), unchanged)));
         tx.addEvent(Severity.ERROR, c.tag(), why);
+    }
+
+    /** Whether the only nodes that are left have failed so long ago that they are a better choice than a pause. */
+    private static boolean mayHaveHealed(ClusterTransaction tx, Hierarchy hierarchy, Command.GiveUp c) {
+        return tx.has(Feature.OLD_FAILURES_HEAL)
+                && tx.keeps(Safeguard.OLD_FAILURE_ALLOWS_FAILOVER)
+                && c.action() != Action.RESTORE
+                && tx.atMillis - c.silentMillis() - tx.placement(hierarchy).sinceMillis() >= HEALING_MILLIS
+                && !Candidates.isAnotherLeft(tx.state(), hierarchy)
+                && Candidates.hasAnother(tx.state(), hierarchy);
     }
 
     /** True when a node has given a hierarchy up because of a quickCheck, by its entry in {@code Placement.failedOn}. */

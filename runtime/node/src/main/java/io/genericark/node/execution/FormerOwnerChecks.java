@@ -76,8 +76,12 @@ final class FormerOwnerChecks {
         var tag = order.tag();
         switch (order.action()) {
             case RESTORE -> {
-                failed.remove(tag);
-                watches.remove(tag);
+                var watch = watches.remove(tag);
+                if (watch != null && watch.remove.epoch() == order.epoch()) {
+                    failed.add(tag); // a restart in place, which has yet to help
+                } else {
+                    failed.remove(tag);
+                }
             }
             case QUICK_CHECK -> {
                 if (answer.outcome() == Outcome.FAILED) {

@@ -56,8 +56,8 @@ public final class PolicyTable {
             With `failures=3` and `check-interval=10s`, the node tolerates two failed checks and acts on the third, about
             20 seconds after the first. One successful check resets the count.
 
-            To act means to run the kit's `recover` on the same node, and to fail over if that does not help; see
-            [`local-recovery`](#local-recovery). This policy does not limit the number of failovers. It counts only checks that
+            To act means to [repair](../kits/lifecycle.md#repairs) the resource on the same node, and to fail over if that does
+            not help. This policy does not limit the number of failovers. It counts only checks that
             find the resource not in service; [`unanswered`](#unanswered) counts the checks that get no answer."""),
                     new Row<>(
                             "unanswered",
@@ -65,10 +65,11 @@ public final class PolicyTable {
                             Policy::unansweredToAct,
                             Policy::withUnansweredToAct,
                             """
-            How many checks in a row the service may leave unanswered before the node acts.
-            A check is unanswered when the service or its disk hangs. The node then runs `recover`, and fails over if that does
-            not help. Each node is tried once. If the service hangs on all nodes, it stays on the last one until you run
-            `ark resource clear TAG`. If no other node can take it, it is restarted in place, with growing pauses.
+            For how many checks the service may be silent before it counts as hung.
+            A check is unanswered when the service or its disk hangs. The node then asks again at once. Without any answer, it
+            [repairs](../kits/lifecycle.md#repairs) the resource 3 s before the last of these checks would be due: after 17 s by
+            default. It counts with `check-timeout` instead of `check-interval` if that is longer. With `1`, the node acts on the
+            first unanswered check, and otherwise on the second at the earliest.
 
             With `0`, an unanswered check is only a warning. Use `0` if a failover cannot help, for example when all nodes
             mount the same NFS server."""),
@@ -80,7 +81,8 @@ public final class PolicyTable {
                             Policy::withRestoreTimeoutMillis,
                             """
             How long the kit may take to start the resource.
-            A `restore` that takes longer is stopped and counts as failed. The same limit applies to `deepCheck`."""),
+            A `restore` that takes longer is stopped and counts as failed. The same limit applies to `deepCheck`.
+            More than two minutes declare a slow start, which gets all of that time in a [repair](../kits/lifecycle.md#repairs), too."""),
                     new Row<>(
                             "remove-timeout",
                             PolicyType.duration("30s"),
@@ -122,7 +124,7 @@ public final class PolicyTable {
                             Policy::withRecoverTimeoutMillis,
                             """
             How long the kit may take to repair the resource on the same node.
-            A `recover` that takes longer is stopped and counts as failed."""),
+            A `recover` that takes longer is stopped and counts as failed. For a kit without `recover`, it has no effect."""),
                     new Row<>(
                             "local-recovery",
                             PolicyType.oneOf(LocalRecovery.class),
@@ -130,8 +132,8 @@ public final class PolicyTable {
                             Policy::withLocalRecovery,
                             """
             Whether the node tries to repair a failed resource before it fails over.
-            With `on`, the node first runs the kit's `recover`, if the kit has one. With `off`, a failed resource fails over
-            at once, the node does not repair drift such as a changed route, and `ark vip repair` is refused."""),
+            With `on`, the node first runs the kit's `recover`, or else stops and starts the resource. With `off`, a failed resource
+            fails over at once, the node does not repair drift such as a changed route, and `ark vip repair` is refused."""),
                     new Row<>(
                             "switchback",
                             PolicyType.oneOf(Switchback.class),
