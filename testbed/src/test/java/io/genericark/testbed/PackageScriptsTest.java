@@ -320,6 +320,13 @@ class PackageScriptsTest {
     }
 
     @Test
+    void textInSingleOrTypographicQuotesIsRefusedWithItsLines() throws Exception {
+        write("etc/ark/mine.conf", "a = '/srv'\nb = \"'c'\" # d: 'e'\nf = the shop's “blue” side\ng = [h, “i”]\n");
+
+        assertRefused("as in etc/ark/mine.conf:1 etc/ark/mine.conf:4.");
+    }
+
+    @Test
     void aSemicolonInATextOrACommentIsAccepted() throws Exception {
         write("etc/ark/mine.conf", """
                 a = "\\"];" # [];

@@ -55,11 +55,16 @@ public final class ClusterKey {
 
     /** Whether it was probably typed by hand instead of generated; does not detect every weak key. */
     public boolean isGuessable() {
-        return new String(Objects.requireNonNull(secret.getEncoded()), StandardCharsets.UTF_8)
-                        .chars()
-                        .distinct()
-                        .count()
-                <= FEW_CHARACTERS;
+        return text().chars().distinct().count() <= FEW_CHARACTERS;
+    }
+
+    /** Whether it has several words, as a comment does. No generated key has. */
+    public boolean hasSpaces() {
+        return text().contains(" ");
+    }
+
+    private String text() {
+        return new String(Objects.requireNonNull(secret.getEncoded()), StandardCharsets.UTF_8);
     }
 
     /** Seals heartbeats. */

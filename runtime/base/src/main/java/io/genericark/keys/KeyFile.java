@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The file with the cluster keys: one key a line, the signing one first. Empty lines and lines that begin with {@code #} are ignored. A
@@ -22,6 +23,9 @@ public final class KeyFile {
 
     private static final int MAX_BYTES = 64 * 1024;
     private static final Set<Integer> WRAPS = Set.of(64, 76);
+
+    /** Words after another mark than {@code #}, or after an invisible character. As a key, they would let in whoever guesses them. */
+    private static final Pattern OTHER_COMMENT = Pattern.compile("[^\\p{L}\\p{N}].*\\h.*");
 
     private KeyFile() {}
 
@@ -60,6 +64,7 @@ public final class KeyFile {
     static List<ClusterKey> parse(String text) throws IOException {
         List<ClusterKey> keys = new ArrayList<>();
         int number = 0;
+        int comment = 0;
         String before = "";
         for (String line : text.lines().map(String::strip).toList()) {
             number++;
@@ -67,11 +72,15 @@ public final class KeyFile {
                 keys.set(keys.size() - 1, key(before + "\n" + line, number));
             } else if (!line.isEmpty() && !line.startsWith("#")) {
                 keys.add(key(line, number));
+                comment = OTHER_COMMENT.matcher(line).matches() ? number : comment;
             }
             before = line;
         }
         if (keys.isEmpty()) {
             throw new IOException("it holds no key");
+        }
+        if (comment > 0 && keys.size() > 1) {
+            throw new IOException("line " + comment + " looks like a comment, but its first character is not #");
         }
         if (keys.size() > MAX_KEYS) {
             throw new IOException("it holds " + keys.size() + " keys, at most " + MAX_KEYS + " are accepted");

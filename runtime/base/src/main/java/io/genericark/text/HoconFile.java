@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Parses HOCON files, and the files that they include, as {@link TextFile} reads them. Blocks on the file system. */
@@ -24,6 +26,11 @@ public final class HoconFile {
     private static final String JSON = ".json";
     private static final List<String> ENDINGS = List.of(".conf", JSON, PROPERTIES);
     private static final int MAX_DEPTH = 50;
+
+    /** Quoted text and comments, which are skipped, or a quote that word processors and shells use at the start of a key or value. */
+    private static final Pattern FOREIGN_QUOTE = Pattern.compile(
+            "(?s:\"{3}.*?\"{3,})|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|(?:#|//).*|(?:^|[=:,\\[{])\\h*+(?<quote>['‘’‚“”„«»＂＇])",
+            Pattern.MULTILINE);
 
     private HoconFile() {}
 
@@ -41,12 +48,28 @@ public final class HoconFile {
         if (depth > MAX_DEPTH) {
             throw new IOException(file + " is included " + MAX_DEPTH + " levels deep; probably it includes itself");
         }
+        String text = TextFile.read(file);
+        ConfigSyntax syntax = syntax(file.toString());
+        if (syntax != ConfigSyntax.PROPERTIES) {
+            refuseForeignQuotes(file, text);
+        }
         return ConfigFactory.parseString(
-                TextFile.read(file),
+                text,
                 ConfigParseOptions.defaults()
-                        .setSyntax(syntax(file.toString()))
+                        .setSyntax(syntax)
                         .setOriginDescription(file.toString())
                         .setIncluder(new Includes(file, depth, Optional.empty())));
+    }
+
+    /** HOCON takes them for text, so {@code '/var/lib/ark'} would be a relative path. The parser does not tell how a value was quoted. */
+    private static void refuseForeignQuotes(Path file, String text) {
+        Matcher found = FOREIGN_QUOTE.matcher(text);
+        while (found.find()) {
+            if (found.group("quote") != null) {
+                throw new ForeignQuotesException(
+                        file, (int) text.substring(0, found.end()).lines().count());
+            }
+        }
     }
 
     private static ConfigSyntax syntax(String name) {

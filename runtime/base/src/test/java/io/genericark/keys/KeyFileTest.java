@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,18 @@ class KeyFileTest {
         assertThatThrownBy(() -> KeyFile.read(other))
                 .isInstanceOf(IOException.class)
                 .hasMessageContainingAll("key:2: this is not UTF-8", "save it as UTF-8");
+    }
+
+    @Test
+    void aCommentWithAnotherMarkDoesNotBecomeAKey() throws Exception {
+        String words = " the key of the cluster prod, made in December";
+        for (String mark : List.of("//", ";", "＃", "\uFEFF#", "\u001B[32m#")) {
+            assertRefused(FIRST + "\n" + mark + words, "line 2 looks like a comment", "is not #");
+        }
+
+        assertThat(KeyFile.parse("!" + words)).containsExactly(ClusterKey.of("!" + words));
+        assertThat(KeyFile.parse(words + "\n/" + FIRST))
+                .containsExactly(ClusterKey.of(words), ClusterKey.of("/" + FIRST));
     }
 
     @Test

@@ -9,8 +9,11 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HoconFileTest {
     @TempDir
@@ -49,6 +52,42 @@ class HoconFileTest {
         assertThatThrownBy(() -> HoconFile.parse(directory.resolve("main.conf")).resolve())
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("main.conf: 2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a = “secret”",
+                "a: 'secret'",
+                "a = [b, ‘secret’]",
+                "a = [\"#\", „secret“]",
+                "a { “b” = secret }",
+                "  “a” = secret",
+                "url = “https://example.com/#secret”"
+            })
+    void quotesThatHoconTakesForTextAreRefusedWithTheirLineButWithoutTheText(String line) throws IOException {
+        write("main.conf", "include \"other.conf\"");
+        write("other.conf", "name = a\n\n" + line);
+
+        assertThatThrownBy(() -> HoconFile.parse(directory.resolve("main.conf")))
+                .isInstanceOf(ForeignQuotesException.class)
+                .hasMessageContainingAll("other.conf: 3", "straight double quotes")
+                .hasMessageNotContaining("secret");
+    }
+
+    @Test
+    void suchQuotesAreTextInsideAValueOrAComment() throws IOException {
+        write("main.conf", """
+                # a = 'b'
+                a = "'b'" // c: “d”
+                b = the shop's “blue” side
+                c = "x = \\"y\\", 'z'"
+                d = \"""
+                'e'\"""
+                """);
+
+        assertThat(HoconFile.parse(directory.resolve("main.conf")).root().unwrapped())
+                .isEqualTo(Map.of("a", "'b'", "b", "the shop's “blue” side", "c", "x = \"y\", 'z'", "d", "\n'e'"));
     }
 
     @Test

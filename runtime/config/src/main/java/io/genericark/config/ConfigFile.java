@@ -14,6 +14,7 @@ import io.genericark.config.NodesReader.Entry;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.process.Platform;
+import io.genericark.text.ForeignQuotesException;
 import io.genericark.text.HoconFile;
 import io.genericark.text.PemFile;
 import io.genericark.text.UnknownEncodingException;
@@ -52,7 +53,6 @@ public final class ConfigFile {
         Config written = parse(file, findings);
         Config resolved = resolve(file, written, findings);
         new KnownKeys(REFERENCE.root(), findings).check(resolved.root());
-        ForeignQuotes.check(resolved, findings);
         Path directory = file.toAbsolutePath().resolveSibling("");
         Values values = new Values(resolved, written.resolveWith(resolved).root(), directory, findings);
         ArkConfig config = read(file.toAbsolutePath(), values);
@@ -72,6 +72,8 @@ public final class ConfigFile {
                     Message.unstructured(e.what()),
                     Message.of("names and paths would be garbled"),
                     Message.unstructured(e.next()));
+        } catch (ForeignQuotesException e) {
+            findings.error(e);
         } catch (IOException | ConfigException.IO e) {
             findings.error(
                     file.toString(),

@@ -3,6 +3,7 @@ package io.genericark.config;
 import com.typesafe.config.ConfigOrigin;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.text.ForeignQuotesException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,14 @@ final class Findings {
 
     void error(String where, Message what, Message why, Message next) {
         problems.add(new ConfigProblem(where, Diagnostic.error(what, why, next)));
+    }
+
+    void error(ForeignQuotesException e) {
+        error(
+                where(e.origin()),
+                Message.of("this line has single or typographic quotes"),
+                Message.of("they do not quote in HOCON, so they would be part of the text"),
+                Message.of("replace them with straight double quotes; to keep them, put those around them"));
     }
 
     void warning(String where, Message what, Message why, Message next) {

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import io.genericark.core.Message;
+import io.genericark.text.ForeignQuotesException;
 import io.genericark.text.HoconFile;
 import io.genericark.text.UnknownEncodingException;
 import java.io.IOException;
@@ -32,6 +33,8 @@ public final class FurtherFile {
                     Message.unstructured(e.what()),
                     Message.of("its text would be garbled"),
                     Message.unstructured(e.next()));
+        } catch (ForeignQuotesException e) {
+            findings.error(e);
         } catch (ConfigException.IO e) {
             findings.error(
                     file.toString(),

@@ -50,6 +50,13 @@ final class KeyFileCheck {
     }
 
     private static void warnOfWeakKeys(List<ClusterKey> keys, Path file, String where, Findings findings) {
+        if (keys.stream().anyMatch(ClusterKey::hasSpaces)) {
+            findings.warning(
+                    where,
+                    Message.of("a key in {} has spaces", file),
+                    Message.of("only a line that begins with # is a comment, and every other line is a key"),
+                    Message.of("replace it; the cluster can keep running, see docs/operate/security.md"));
+        }
         if (keys.stream().anyMatch(ClusterKey::isGuessable)) {
             findings.warning(
                     where,

@@ -1,6 +1,7 @@
 package io.genericark.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.groups.Tuple.tuple;
 
@@ -73,18 +74,10 @@ class ConfigFileTest {
     }
 
     @Test
-    void aValueInQuotesThatHoconTakesForTextIsNamed() throws Exception {
-        var loaded = load(GOOD + """
-                ark.node.state-dir = '/var/lib/ark'
-                ark.health.disks = [/srv, “/data”]
-                ark.cluster.name = "the shop's 'blue' side"
-                """);
-
-        assertThat(loaded.warnings())
-                .extracting(problem -> problem.toString().lines().findFirst().orElseThrow())
-                .containsExactly(
-                        file + ":11: warning: the quotes in ark.health.disks are part of its value",
-                        file + ":10: warning: the quotes in ark.node.state-dir are part of its value");
+    void aValueInQuotesThatHoconTakesForTextIsRefused() {
+        assertThatThrownBy(() -> load(GOOD + "ark.node.state-dir = '/var/lib/ark'"))
+                .isInstanceOf(ConfigRefusedException.class)
+                .hasMessageContainingAll(file + ":10", "single or typographic quotes", "straight double quotes");
     }
 
     @Test
