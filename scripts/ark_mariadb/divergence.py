@@ -85,7 +85,7 @@ class Divergence:
 
 
 def is_errant(gtid: str, mine: Status, its: Status | None) -> bool:
-    """For a GTID of this server outside of its local domain. Version 0.3.0 went on after one, so only the primary can tell for sure."""
+    """For a GTID of this server outside of its local domain. An old copy may have gone on after one, so only the primary can tell for sure."""
     if its:
         return not its.has(gtid)
     return gtid in mine.fields['logged'].split(',') and not includes(mine.applied, gtid)

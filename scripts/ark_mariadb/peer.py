@@ -142,7 +142,7 @@ class Peer(Server):
                 f'--{COMPLETE}=OFF', f'--init-slave=set global {COMPLETE} = OFF']
 
     def start(self, options: list[str], *, shared: bool) -> None:
-        """Crash recovery needs an index, which 0.4.0 kept wherever the option file said."""
+        """Crash recovery needs an index, which an old copy has wherever the option file said."""
         for log in ('ark-bin', 'ark-relay'):
             if not self.ctx.exists(f'{self.data}/{log}.index') and not self.alive() and (files := self.logs(log)):
                 self.write(f'{self.data}/{log}.index', ''.join(f'./{file}\n' for file in files))

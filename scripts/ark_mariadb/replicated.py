@@ -157,7 +157,7 @@ class Replicated(Peer):
         return [Term(*row) for row in answer.rows]
 
     def noted_terms(self) -> list[Term]:
-        """Those that the files tell. Empty if only the table does, as in a backup. Up to 0.5.0, the kit noted only the last term."""
+        """Those that the files tell. Empty if only the table does, as in a backup. An old copy has a note of only the last term."""
         kept, own = self.kept_terms(), self.own_term()
         last = own or self.read_term(self.source_file)
         if last and (not kept or kept[-1].term < last.term):

@@ -34,7 +34,7 @@ class Term:
         self.number = int(number)
         self.term = int(term)
         self.identity = identity
-        self.start = start  # the position before its first write; the file of a 0.3.0 primary lacks it
+        self.start = start  # the position before its first write; an old file lacks it
 
     def __str__(self) -> str:
         return f'{self.number} {self.term} {self.identity} {self.start}'
@@ -43,7 +43,7 @@ class Term:
         return (self.number, self.term, self.identity) == (other.number, other.term, other.identity)
 
     def at(self, position: str) -> CopyPosition:
-        """Data of 0.3.0 has the local statements of its primary, and counts them. So all copies count those before the term."""
+        """Old data has the local statements of its primary, and counts them. So all copies count those before the term."""
         inherited = local_part(self.start or position) if self.number else ''
         return {'identity': self.identity, 'epoch': self.term, 'offset': transactions(position) + sum(gtids(inherited).values())}
 

@@ -57,7 +57,7 @@ class History:
 
 
 class Terms:
-    """The file DATA.ark/terms. Data of 0.3.0 and earlier has none."""
+    """The file DATA.ark/terms. Old data has none."""
 
     def __init__(self, text: str) -> None:
         saved = json.loads(text or '{}')

@@ -21,7 +21,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script kit that README shows, and the one without a type that it showed in 0.6.0, on two nodes with a store. */
+/** The script kit that README shows, and one without a type, on two nodes with a store. */
 class ReadmeKitIT {
     private static final Tag SHOP = new Tag("shop");
 

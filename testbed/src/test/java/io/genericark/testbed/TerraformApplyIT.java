@@ -115,7 +115,7 @@ class TerraformApplyIT {
     }
 
     @Test
-    void aClusterOfTheLastReleaseUpgradesInPlaceAndKeepsItsBackupTags() throws Exception {
+    void theOldestStoredStateUpgradesInPlaceAndKeepsItsBackupTags() throws Exception {
         var root = Objects.requireNonNull(System.getProperty("ark.root"));
         require(
                 Debian.run(60, List.of("git", "-C", root, "cat-file", "-e", RELEASE_0_2_0))

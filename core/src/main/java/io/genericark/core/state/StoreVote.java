@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param number grows each time that a node takes the vote
  * @param fromRest true when the present holder took it while it rested, not from another holder
  * @param votersVersion the voter set that an acknowledgement by the object counts for
- * @param incarnation the first incarnation of the process that has it; 0 while it rests or is yielded, and when version 0.2.0
- *     wrote it
+ * @param incarnation the first incarnation of the process that has it; 0 while it rests or is yielded, or if the stored vote names none
  * @param offer null unless its holder cannot serve
  */
 public record StoreVote(

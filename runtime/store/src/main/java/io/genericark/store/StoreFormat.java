@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes of the shared object: a line with the format, then the compressed record in an {@link Envelope}. The holder's incarnation and
- * the lineage come last, and an object that version 0.2.0 has written lacks them. An offer of the vote follows only if there is one.
+ * the lineage come last, and the oldest stored objects lack them. An offer of the vote follows only if there is one.
  */
 public final class StoreFormat {
     private static final int VERSION = 1;

@@ -118,7 +118,7 @@ public final class KeptKit {
         return fact("hash");
     }
 
-    /** The hash of only its own files; empty unless the kit is in JavaScript or Python, and for a copy that version 0.6.0 has kept. */
+    /** The hash of only its own files; empty unless the kit is in JavaScript or Python, and its stored copy has that fact. */
     public String ownHash() {
         return fact("own-hash");
     }

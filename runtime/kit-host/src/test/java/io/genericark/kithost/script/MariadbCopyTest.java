@@ -98,7 +98,7 @@ class MariadbCopyTest extends MariadbReplicas {
     }
 
     @Test
-    void aPrimaryOfTheLastReleaseIsNotCopiedInexactlyAndItsLogsAreFound() throws Exception {
+    void anOldPrimaryIsNotCopiedInexactlyAndItsLogsAreFound() throws Exception {
         define(A, B);
         for (String node : List.of(A, B)) {
             server(node).soften();

@@ -588,7 +588,7 @@ class PostgresqlCopiesTest extends PostgresqlCopies {
         assertThat(b.position().epoch()).isEqualTo(term);
     }
 
-    /** The kit of 0.3.0 differs in that it keeps no file of terms. */
+    /** Such data has no file of terms. */
     @Test
     void dataOfAnEarlierVersionLearnsTheTermsThatAnArchiveHasLost() throws Exception {
         Node a = new Node("node-a");

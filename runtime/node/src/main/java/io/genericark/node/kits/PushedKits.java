@@ -160,7 +160,7 @@ public final class PushedKits implements AutoCloseable {
         known = next;
     }
 
-    /** Fills in the hashes of a push that version 0.2.0 recorded without them, from the files that the cluster still has. */
+    /** Fills in the hashes of a push that is stored without them, from the files that the cluster still has. */
     private void learnHashes(PushedKit kit) {
         var last = known.get(kit.name());
         if (last != null && last.hashes() == null && last.number() == kit.number()) {

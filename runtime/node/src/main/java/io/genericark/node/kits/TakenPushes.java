@@ -27,7 +27,7 @@ final class TakenPushes {
     /**
      * One push that was written.
      *
-     * @param hashes of its files, by path; null if version 0.2.0 has written it
+     * @param hashes of its files, by path; null if the stored push has none
      */
     record Taken(long number, List<String> files, @Nullable SortedMap<String, String> hashes) {
         Taken {

@@ -19,7 +19,7 @@ final class BackupNames {
     private BackupNames() {}
 
     /**
-     * The members, and the former members that the definition still names: in fencing parameters or a push up to version 0.4.0, and in
+     * The members, and the former members that the definition still names: in fencing parameters or a push of an old backup, and in
      * priorities after {@code ark cluster recover}. A former member counts as a witness unless it has a priority.
      */
     static SortedMap<NodeId, NodeRole> nodes(Backup backup) {

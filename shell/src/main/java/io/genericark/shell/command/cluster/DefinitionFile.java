@@ -150,7 +150,7 @@ public final class DefinitionFile {
     }
 
     /**
-     * The definition in a backup, run on this cluster. Dependencies wait for the policies that follow them: up to version 0.4.0, a backup may
+     * The definition in a backup, run on this cluster. Dependencies wait for the policies that follow them: an old backup may
      * have a colocation between resources of one service, which can be set only before they are joined.
      */
     static Definition ofBackup(

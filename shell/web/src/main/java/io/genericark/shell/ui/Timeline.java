@@ -20,7 +20,7 @@ record Timeline(OperationRow operation, long totalMillis, List<Bar> bars) {
         var bars = new ArrayList<Bar>();
         steps.stream().findFirst().flatMap(Timeline::silence).ifPresent(bars::add);
         var reached = bars.stream().mapToLong(Bar::millis).sum();
-        // an operation that 0.2.0 has recorded begins only with the first suspicion
+        // a stored operation may begin only with the first suspicion
         var waited =
                 bars.isEmpty() ? 0 : Math.max(0, reached - (steps.getFirst().atMillis() - operation.atMillis()));
         for (var step : steps) {
