@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * After each entry of a stored log, this version has the state that 0.7.0 has. Nodes begin their replay at different snapshots, so one that
  * decided an old command otherwise would disagree with its peers about who owns a service.
  *
- * <p>The logs are those in the state directories of the releases, and those that the core of 0.7.0 wrote in its golden scenarios and its
+ * <p>The logs are those in the state directories of the releases, also after crashes and from each node's own snapshot, and those that the core of 0.7.0 wrote in its golden scenarios and its
  * simulation, at level 10 and before. A few short ones show a rule that no other log reaches. They have crashes, replicated databases, fencing and drills. A log begins with {@code # NAME}, and
  * perhaps {@code snapshot JSON}. Each entry is {@code INDEX CHECKSUM JSON}, where 0.7.0 has computed the {@link StateDigest}.
  * <b>Never compute the checksums with a later build:</b> a rule that changes needs a {@link io.genericark.core.state.Feature}.

@@ -17,6 +17,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each state directory that a release has left opens as in 0.7.0: with the same state, and as much history and audit. The file
  * {@code opened.txt} next to each archive has what {@link StoredNode} finds with the classes of 0.7.0. <b>Never write it with a later
  * build.</b>
+ *
+ * <p>Most clusters were stopped cleanly. In {@code 0.7.0-crash}, nodes of that release were killed one after the other, the last two during a
+ * switchover, and each has another snapshot. In {@code 0.7.0-database}, they were killed during the election of a PostgreSQL primary.
  */
 @Tag("ci")
 class ReleasedStatesTest {
