@@ -41,7 +41,7 @@ kit: Kit = {
     'version': '1.0',
     'type': 'managed',
     'needs': ['exec', 'processes', 'files'],
-    'timeouts': {'restore': '30m', 'remove': '5m', 'quickCheck': '30s', 'recover': '30m', 'release': '0s'},
+    'timeouts': {'restore': '30m', 'remove': '5m', 'quickCheck': '10s', 'recover': '30m', 'release': '0s'},
     'linuxOnly': True,
     'parameters': {
         'mode': {'values': ['shared-disk', 'replication'], 'default': 'shared-disk',

@@ -49,6 +49,8 @@ ERRORS = {2: 'it is not exported (NFS4ERR_NOENT)', 5: 'input/output error (NFS4E
           10006: 'internal error (NFS4ERR_SERVERFAULT)'}
 
 SQUASH = {'root': 'Root_Squash', 'all': 'All_Squash', 'none': 'No_Root_Squash'}
+ANSWER_MILLIS = 8000
+
 UNITS = ('nfs-ganesha.service', 'nfs-server.service')
 
 
@@ -202,9 +204,9 @@ class Ganesha:
             self.ctx.warn(f'{file} cannot be written: {why}')
         return epoch
 
-    def restore(self) -> None:
+    def restore(self, patience: int = ANSWER_MILLIS) -> None:
         """Leaves a server alone that works, or may work. Otherwise starts a new one."""
-        if self.check()['health'] in ('healthy', 'unknown'):
+        if self.check(patience)['health'] in ('healthy', 'unknown'):
             return
         self.refuse(self.obstacles() or self.missing_directories())
         for finding in self.flaws():
@@ -255,19 +257,19 @@ class Ganesha:
             self.ctx.kill(pid, 'KILL')
         self.ctx.wait_until(ended, interval=50, what='the end of Ganesha, which may be waiting for its disk')
 
-    def check(self) -> 'HealthWords':
+    def check(self, patience: int = ANSWER_MILLIS) -> 'HealthWords':
         """Asks for each export, because Ganesha also runs when it could not export a directory."""
         if not self.pids():
             return {'health': 'failed', 'reason': 'Ganesha does not run'}
         for directory in self.directories:
             escaped = ''.join(f'\\x{byte:02x}' for byte in request(directory))
             answer = self.ctx.exec(['bash', '-c', EXCHANGE, self.address, self.port, escaped], env={'LC_ALL': 'C'},
-                                   timeout=max(500, min(8000, self.ctx.time_left() - 2000)))
+                                   timeout=max(500, min(patience, self.ctx.time_left() - 2000)))
             status = status_of(bytes.fromhex(''.join(answer.stdout.split())))
             if answer.timed_out:
                 return {'health': 'unanswered', 'reason': f'Ganesha does not answer for {directory}'}
-            if re.search('Connection refused|unreachable|No route', answer.stderr):
-                return {'health': 'failed', 'reason': f'Ganesha cannot be reached on {self.address}, port {self.port}'}
+            if cause := re.search(r'Connection refused|[\w ]*unreachable|No route.*', answer.stderr):
+                return {'health': 'failed', 'reason': f'Ganesha cannot be reached on {self.address}, port {self.port}: {cause.group().strip()}'}
             if status in ERRORS:
                 return {'health': 'failed', 'reason': f'Ganesha cannot serve {directory}: {ERRORS[status]}'}
             if status != 0:
@@ -277,7 +279,7 @@ class Ganesha:
 
     def check_disks(self) -> 'HealthWords':
         """XFS still tells its free space after it has shut down."""
-        found = self.ctx.exec(['stat', '--dereference', '--format=', '--', *self.directories], timeout=max(500, min(8000, self.ctx.time_left() - 1000)))
+        found = self.ctx.exec(['stat', '--dereference', '--format=', '--', *self.directories], timeout=max(500, min(ANSWER_MILLIS, self.ctx.time_left() - 1000)))
         if found.timed_out:
             return {'health': 'unanswered', 'reason': 'the disk of an exported directory does not answer'}
         if found.exit_code == 1:
@@ -303,7 +305,7 @@ def restore(ctx: 'Context') -> None:
 
 
 def recover(ctx: 'Context') -> None:
-    Ganesha(ctx).restore()
+    Ganesha(ctx).restore(patience=3000)  # the checks have waited already
 
 
 def remove(ctx: 'Context') -> None:

@@ -94,7 +94,11 @@ export function restore(ctx) {
   const started = nginx(ctx);
   if (!started.ok) throw new Error(`nginx did not start: ${firstLine(started.stderr)}`);
   ctx.waitUntil(() => master(ctx), { timeout: 5000, what: `a master of ${ctx.param('config')} in ${ctx.param('pid-file')}` });
-  ctx.waitUntil(() => answers(ctx), { what: `an answer of ${ctx.param('url')}` });
+  ctx.waitUntil(() => {
+    const found = verdict(ctx);
+    if (found) throw new Error(found.reason);
+    return true;
+  }, { what: `an answer of ${ctx.param('url')}` });
 }
 
 /** Kills all processes at once, and fails when one survives. */
@@ -141,9 +145,8 @@ export function recover(ctx) {
     requireGoodConfiguration(ctx);
     ctx.gate();
     ctx.kill(pid, 'HUP');
-    for (let waited = 0; waited < 3000; waited += 200) {
+    for (const deadline = ctx.timeLeft() - 3000; ctx.timeLeft() > deadline; ctx.sleep(200)) {
       if (answers(ctx)) return;
-      ctx.sleep(200);
     }
   }
   end(ctx);

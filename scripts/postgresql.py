@@ -21,7 +21,7 @@ kit: Kit = {
     'version': '1.0',
     'type': 'managed',
     'needs': ['exec', 'processes', 'files', 'network', 'secrets'],
-    'timeouts': {'restore': '30m', 'remove': '60s', 'quickCheck': '15s', 'recover': '30m', 'release': '0s'},
+    'timeouts': {'restore': '30m', 'remove': '60s', 'quickCheck': '10s', 'recover': '30m', 'release': '0s'},
     'linuxOnly': True,
     'parameters': {
         'mode': {'values': ['shared-disk', 'streaming'], 'default': 'shared-disk',

@@ -20,7 +20,7 @@ export const kit = {
   type: 'managed',
   needs: ['exec', 'files'],
   synchronous: false,
-  timeouts: { restore: '10m', remove: '3m', quickCheck: '15s', recover: '10m', release: '0s' },
+  timeouts: { restore: '10m', remove: '3m', quickCheck: '10s', recover: '10m', release: '0s' },
   linuxOnly: true,
   parameters: {
     'data-directory': { required: true, help: 'absolute path; has redis.conf, and gets redis.log and redis.pid' },
@@ -127,7 +127,10 @@ function examine(ctx) {
   if (!ctx.exists(file(ctx, 'redis.conf'))) return { health: 'failed', reason: `Redis runs, but ${file(ctx, 'redis.conf')} is gone` };
   const answer = ask(ctx, 'INFO');
   if (answer.timedOut) return { health: 'unanswered', reason: 'Redis did not answer within 5 s' };
-  if (answer.exitCode > 125) return { health: 'unknown', reason: `${client(ctx)} did not run to its end: exit code ${answer.exitCode}` };
+  if (answer.exitCode === 126 || answer.exitCode === 127) {
+    return { health: 'unknown', reason: `${client(ctx)} does not run: ${said(answer)}. Next: install it`, refusal: true };
+  }
+  if (answer.exitCode > 127) return { health: 'unknown', reason: `${client(ctx)} did not run to its end: exit code ${answer.exitCode}` };
   const info = fields(answer.stdout);
   if (!info.process_id) return failure(ctx, lines(`${answer.stderr}\n${answer.stdout}`).join('; '));
   if (!pids.includes(info.process_id)) {
@@ -281,6 +284,13 @@ function findChanges(ctx) {
 /** Whether the server itself runs, and not only a child of it. */
 const runs = (ctx) => signal(ctx, '0').includes((ctx.readFile(file(ctx, 'redis.pid')) ?? '').trim());
 
+/** Whether the running server has logged that it serves clients. */
+function isReady(ctx) {
+  const pid = (ctx.readFile(file(ctx, 'redis.pid')) ?? '').trim();
+  return lines(asUser(ctx, ['tail', '-n', '20', file(ctx, 'redis.log')]).stdout)
+    .some((line) => line.startsWith(`${pid}:`) && line.includes('Ready to accept connections'));
+}
+
 const kill = (ctx) => ctx.waitUntil(() => signal(ctx, 'KILL').length === 0, { what: 'the end of Redis' });
 
 function start(ctx) {
@@ -306,9 +316,16 @@ function run(ctx) {
   }
   ctx.letGo(signalArgv(ctx, 'KILL'));
   if (!runs(ctx)) start(ctx);
+  let hasFailed = false;
   const { info } = ctx.waitUntil(() => {
+    const wasReady = hasFailed && isReady(ctx); // before the question, which may otherwise have come too early
     const { health, reason, refusal, info } = examine(ctx);
     if (refusal) throw new ctx.KitError('DENIED', reason);
+    hasFailed = health === 'failed';
+    if (hasFailed && wasReady && runs(ctx)) {
+      throw new ctx.KitError('DENIED', `Redis is ready, but does not serve this kit: ${reason}. Next: check that ${file(ctx, 'redis.conf')}`
+        + ` allows INFO, and has ${ctx.param('address')} after bind; or: ark resource set ${ctx.tag} address=ADDRESS`);
+    }
     if (health !== 'healthy' && signal(ctx, '0').length > 0) throw new Error(reason);
     return { info };
   }, { what: 'an answer of Redis' });

@@ -22,7 +22,7 @@ kit = {
     'type': 'managed',
     'needs': ['exec', 'processes', 'files', 'network', 'secrets'],
     'standalonePreflight': True,
-    'timeouts': {'restore': '60s', 'remove': '30s', 'quickCheck': '15s', 'recover': '60s', 'release': '0s'},
+    'timeouts': {'restore': '60s', 'remove': '30s', 'quickCheck': '10s', 'recover': '60s', 'release': '0s'},
     'linuxOnly': True,
     'parameters': {
         'state-directory': {'required': True, 'help': 'existing directory on the moving disk, outside of the shares: accounts and log'},
@@ -62,6 +62,8 @@ exit 0
 # What smbclient reports, as codes that no language changes. Any other code says nothing certain about the server.
 REFUSED_ACCOUNT = re.compile(r'NT_STATUS_(LOGON_FAILURE|ACCESS_DENIED|NO_SUCH_USER|ACCOUNT_\w+|PASSWORD_\w+)')
 BROKEN = re.compile(r'NT_STATUS_(CONNECTION_REFUSED|BAD_NETWORK_NAME|OBJECT_\w+_NOT_FOUND|IO_DEVICE_ERROR|\w+_UNREACHABLE)')
+
+ANSWER_MILLIS = 8000
 
 UNITS = ('smbd.service', 'smb.service')  # Debian's and Red Hat's
 
@@ -151,10 +153,10 @@ class Samba:
         own = {name: f'{self.run}/client' for name in ('private dir', 'state directory', 'lock directory', 'cache directory')}
         self.ctx.write_file(f'{self.run}/client.conf', section(own))
 
-    def restore(self) -> None:
+    def restore(self, patience: int = ANSWER_MILLIS) -> None:
         """Leaves a server alone that works, or may work. Otherwise starts a new one."""
         self.ctx.let_go(self.signalling('KILL'))
-        if self.check()['health'] in ('healthy', 'unknown'):
+        if self.check(patience)['health'] in ('healthy', 'unknown'):
             return
         self.refuse(self.obstacles() or self.missing_disk())
         self.kill()
@@ -193,7 +195,7 @@ class Samba:
     def kill(self) -> None:
         self.ctx.wait_until(lambda: not self.signal('KILL'), interval=50, what='the end of smbd, which may be waiting for its disk')
 
-    def check(self) -> 'HealthWords':
+    def check(self, patience: int = ANSWER_MILLIS) -> 'HealthWords':
         """Connects as a client does. A server that refuses the account works, and would refuse it on every other node, too."""
         if not self.main():
             left = len(self.signal('0'))
@@ -205,7 +207,7 @@ class Samba:
         answer = self.ctx.exec(['smbclient', service, f'--ip-address={self.address}', f'--port={self.port}',
                                 f'--configfile={self.run}/client.conf', '--use-kerberos=off', f"--user={user or '%'}",
                                 *([] if secret else ['--no-pass']), f"--command={'volume' if share else 'exit'}"],
-                               timeout=max(500, min(10000, self.ctx.time_left() - 2000)), secret_env={'PASSWD': secret} if secret else {})
+                               timeout=max(500, min(patience, self.ctx.time_left() - 2000)), secret_env={'PASSWD': secret} if secret else {})
         said = (answer.stdout + answer.stderr).strip().rpartition('\n')[2]
         code = re.search(r'NT_STATUS_\w+', answer.stdout + answer.stderr)
         status = code.group() if code else ''
@@ -240,7 +242,7 @@ def restore(ctx: 'Context') -> None:
 
 
 def recover(ctx: 'Context') -> None:
-    Samba(ctx).restore()
+    Samba(ctx).restore(patience=3000)  # the checks have waited already
 
 
 def remove(ctx: 'Context') -> None:

@@ -137,6 +137,9 @@ class Primary(Replicated):
             raise self.ctx.KitError('BROKEN', f'the data in {self.data} is gone')
         self.begin()
         answer = self.ask(self.status_query())
+        if answer.timed_out and self.ask('select 1', 2000).timed_out:  # the checks have waited already
+            self.ctx.gate()
+            self.kill('it did not answer')
         if answer.ok and answer.fields['managed'] != '1':
             self.stop()
             self.run()

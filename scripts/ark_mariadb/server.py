@@ -52,6 +52,9 @@ USER_IS_BLOCKED = 4150
 CANNOT_CONNECT = (2002, 2003)
 BUSY = (1040, 1053, 1203, 1226)  # too many connections, or it is shutting down
 ACCESS_DENIED = (1044, 1045, 1227, 1698)
+# The server is too old for SESSION, or the account's plugin is missing, its password has expired, or it is locked.
+REFUSED_SESSION = (1064, 1193, 1231, 1524, 1820, 1862, USER_IS_BLOCKED, 4151)
+NOT_RUN = (126, 127)  # exit codes: the client is not installed
 
 
 class Answer:
@@ -59,7 +62,7 @@ class Answer:
 
     def __init__(self, result: ExecResult) -> None:
         lines = result.stdout.split('\n')
-        self.ok = result.ok
+        self.ok, self.exit_code = result.ok, result.exit_code
         self.rows = [line.split('\t') for line in lines[1:] if line]  # of a single statement
         self.timed_out = result.timed_out
         self.fields = {name: value for names, values in zip(lines[::2], lines[1::2])
@@ -169,17 +172,29 @@ class Server(DataDirectory):
         self.await_answer()
 
     def await_answer(self) -> None:
-        self.ctx.wait_until(lambda: self.answers() or not self.alive(), timeout=max(self.ctx.time_left() - 10000, 1000),
+        self.ctx.wait_until(self.require_answer, timeout=max(self.ctx.time_left() - 10000, 1000),
                             what=f'an answer of MariaDB; see {self.log}')
         if not self.alive():
             raise self.ctx.KitError('BROKEN', f'MariaDB did not start: {self.complaint()}. Next: read {self.log}')
 
-    def answers(self) -> bool:
+    def require_answer(self) -> bool:
+        """Also returns when the server has ended."""
+        if (error := self.silence()) is not None and self.alive():
+            raise self.ctx.KitError('TRANSIENT', error)
+        return True
+
+    def silence(self) -> str | None:
+        """Why it does not answer; None if it does. Raises an error that no waiting or restart can cure."""
         answer = self.ask('select 1')
         if answer.code in ACCESS_DENIED:
             raise self.ctx.KitError('DENIED', f'{answer.error}. Next, in MariaDB: GRANT ALL ON *.* TO {self.user}@localhost'
                                               ' IDENTIFIED VIA unix_socket WITH GRANT OPTION')
-        return answer.ok or answer.code in BUSY
+        if answer.code in REFUSED_SESSION:
+            raise self.ctx.KitError('DENIED', f'MariaDB runs, but refuses the session of this kit: {answer.error}.'
+                                              f' Next: check its version, and the account {self.user}@localhost')
+        if answer.exit_code in NOT_RUN:
+            raise self.ctx.KitError('DENIED', f'the client mariadb does not run: {answer.error}. Next: install the client package of MariaDB')
+        return None if answer.ok or answer.code in BUSY else answer.error
 
     def stop(self) -> None:
         """Cleanly, and by force when that takes too long."""
@@ -212,7 +227,7 @@ class Server(DataDirectory):
             raise self.ctx.KitError('TRANSIENT', f'the disk of {self.data} is full. Next: make room there')
 
     def stop_if_hung(self) -> None:
-        if self.alive() and not self.answers():
+        if self.alive() and self.silence() is not None:
             self.ctx.gate()
             self.stop()
 

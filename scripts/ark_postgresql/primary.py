@@ -11,7 +11,7 @@ from ark_postgresql.archive import IS_STUCK, Backlog, FormerPrimaries
 from ark_postgresql.history import HISTORY, TERM, History, Terms, parse_history, terms_text
 from ark_postgresql.replicated import RESET, Disk
 from ark_postgresql.senders import BY_SLOT, NAMING_IN_FORCE, SENDERS, Senders, outsider_warning
-from ark_postgresql.server import quoted, row_of
+from ark_postgresql.server import major_of, quoted, row_of
 from ark_postgresql.slots import LOCAL_SLOTS, slot
 from ark_postgresql.streaming import Status
 
@@ -79,6 +79,7 @@ class Primary(Access):
             raise self.broken(f'PostgreSQL ended in its promotion: {self.log_end()}')
 
     def create(self) -> None:
+        self.require_version(major_of(self.must('run initdb', self.run('initdb', '--version'))))
         self.ctx.log.info(f'no node has data: creating a database in {self.data}')
         new = f'{self.own}/new'
         self.make_own_directory()
@@ -105,8 +106,13 @@ class Primary(Access):
                         recovery_target_timeline=str(disk.history.timeline))
             return
         self.reconfigure(**standby.fixed)
-        self.ctx.wait_until(lambda: self.make_slots() == self.acknowledgers(), timeout=10000, interval=20,
+        self.ctx.wait_until(self.require_acknowledgers, timeout=10000, interval=20,
                             what=f'synchronous_standby_names to be {quoted(self.acknowledgers())}; see {self.own}/server.log')
+
+    def require_acknowledgers(self) -> bool:
+        if (names := self.make_slots()) != self.acknowledgers():
+            raise self.transient(f'it is {quoted(names)}')
+        return True
 
     def make_slots(self) -> str:
         """Keeps the WAL for the other nodes. Returns synchronous_standby_names, which saves a call."""

@@ -53,6 +53,9 @@ SESSION = ' '.join(f'-c {setting}' for setting in [
     'default_transaction_read_only=off', r'default_transaction_isolation=read\ committed', 'search_path=pg_catalog',
     'standard_conforming_strings=on', 'client_min_messages=error', 'jit=off'])
 
+OLDEST_VERSION = 15
+INSTALL_NEWER = 'install a newer server package (Red Hat 9: dnf module install postgresql:16/server), and upgrade any data with pg_upgrade'
+
 HUNG_SECONDS = 5  # for the shutdown of a server that does not answer
 
 SHUTDOWN_CHECK_SECONDS = 2  # between the checks of a shutdown that takes long
@@ -100,6 +103,10 @@ class Server(DataDirectory):
         """The major version of the data; empty if there is none."""
         text = self.as_user('cat', f'{self.data}/PG_VERSION').stdout.strip() if self.initialised() else ''
         return text if text.isdigit() else ''
+
+    def require_version(self, major: str) -> None:
+        if is_too_old(major):
+            raise self.denied(f'this kit needs PostgreSQL {OLDEST_VERSION} or later, not {major}. Next: {INSTALL_NEWER}')
 
     def find_programs(self) -> str:
         """As Debian and Ubuntu, PostgreSQL's own RPMs, Red Hat and Amazon Linux, and a build from source install them."""
@@ -246,6 +253,7 @@ class Server(DataDirectory):
         self.ctx.gate()
         if self.alive():
             return
+        self.require_version(self.version())
         self.require_config()
         self.make_own_directory()
         self.prepare_config()
@@ -265,11 +273,23 @@ class Server(DataDirectory):
     def start(self) -> None:
         """Returns when it answers."""
         self.launch('-w', '-t', str(max(1, self.ctx.time_left() // 1000 - 3)))
-        self.ctx.wait_until(lambda: not self.alive() or bool(self.query('select 1')[0]), interval=100,
+        self.ctx.wait_until(lambda: not self.alive() or self.require_answer(), interval=100,
                             timeout=max(1000, self.ctx.time_left() - 2000),
                             what=f'answers from PostgreSQL on port {self.port}; see {self.own}/server.log')
         if not self.alive():
             raise self.broken(f'PostgreSQL ended: {self.log_end()}. Next: read {self.log_files()[-1]}')
+
+    def require_answer(self) -> bool:
+        """A server that is ready and has room, but refuses this kit, will do so however long the start waits."""
+        row, error = self.query('select 1')
+        if not row and self.readiness() == 0:  # it may have become ready only since that query
+            answer = self.ask('select 1', self.place())
+            row, error = row_of(answer)
+            if not row and self.verdict(answer, error)['health'] == 'failed' and self.readiness() == 0:
+                raise self.denied(f'PostgreSQL runs, but refuses the session of this kit: {error}. Next: read {self.log_files()[-1]}')
+        if not row:
+            raise self.transient(error)
+        return True
 
     def unlock(self) -> None:
         """Removes the files of a postmaster that is dead or runs on another node: PostgreSQL only compares a pid."""
@@ -383,7 +403,10 @@ class Server(DataDirectory):
         if not found.ok:
             return [{'severity': 'error', 'what': f"{self.program('postgres')} does not run", 'why': last_line(found.stderr),
                      'next': change}]
-        major, needed = leading_digits(found.stdout.split()[2]), self.version()
+        major, needed = major_of(found.stdout), self.version()
+        if is_too_old(major):
+            return [{'severity': 'error', 'what': f'this kit needs PostgreSQL {OLDEST_VERSION} or later', 'next': INSTALL_NEWER,
+                     'why': f"{self.program('postgres')} is version {major}"}]
         if needed and major != needed:
             return [{'severity': 'error', 'what': f'the data needs PostgreSQL {needed}', 'next': change,
                      'why': f"{self.program('postgres')} is version {major}"}]
@@ -457,6 +480,15 @@ def remains_of_shutdown(state: str, children: list[list[str]] | None) -> list[st
 
 def config_lines(settings: dict[str, str]) -> str:
     return ''.join(f'{name} = {quoted(value)}\n' for name, value in settings.items())
+
+
+def major_of(version: str) -> str:
+    """From the output of --version."""
+    return leading_digits(version.split()[2])
+
+
+def is_too_old(major: str) -> bool:
+    return bool(major) and int(major) < OLDEST_VERSION
 
 
 def leading_digits(text: str) -> str:

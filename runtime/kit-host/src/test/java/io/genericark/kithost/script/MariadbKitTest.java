@@ -136,6 +136,25 @@ class MariadbKitTest extends SampleKitContract {
     }
 
     @Test
+    void aStartEndsWhenTheServerRefusesTheKit() throws Exception {
+        kit().restore(resource());
+        server().ask("alter user mysql@localhost account lock");
+
+        assertThatThrownBy(() -> kit().restore(resource())).hasMessageContainingAll("refuses the session of this kit", "account is locked");
+    }
+
+    @Test
+    void aFrozenServerIsUnanswered() throws Exception {
+        kit().restore(resource());
+        Services.freeze(Services.pid(server().pidFile()));
+
+        Health seen = kit().quickCheck(resource());
+        breakResource();
+
+        assertThat(seen).isInstanceOf(Health.Unanswered.class);
+    }
+
+    @Test
     void aMemberResourceIsRefused() {
         assertThatThrownBy(() -> kit().restore(resourceWith("mode", "replication")))
                 .hasMessageContaining("convert on 0.7.0 first");

@@ -94,6 +94,20 @@ class NginxKitTest extends SampleKitContract {
     }
 
     @Test
+    void recoverReplacesAFrozenServerWithinItsTimeout() throws Exception {
+        kit().restore(resource());
+        var master = ProcessHandle.of(Services.pid(pidFile)).orElseThrow();
+        await().atMost(Duration.ofMinutes(1)).until(() -> master.children().findAny().isPresent());
+        Services.freeze(master.pid());
+        Services.freeze(master.children().findAny().orElseThrow().pid());
+        assertThat(kit().quickCheck(resource())).isInstanceOf(Health.Unanswered.class);
+
+        kit().recover(resource().within(kit().descriptor().timeouts().recover()));
+
+        assertThat(kit().quickCheck(resource())).isEqualTo(Health.healthy());
+    }
+
+    @Test
     void itsLetGoStepEndsMasterAndWorkers() throws Exception {
         ContractContext resource = resource();
         kit().restore(resource);

@@ -1,5 +1,8 @@
 package io.genericark.kithost.script;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.genericark.api.KitException;
+import io.genericark.api.Preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -160,6 +163,25 @@ abstract class PostgresqlContract extends SampleKitContract {
         Health seen = kit().quickCheck(resource());
         assertThat(seen).isNotInstanceOf(Health.Failed.class);
         return seen instanceof Health.Unknown(String reason) && reason.contains(why);
+    }
+
+    @Test
+    void aVersionBelow15IsRefusedAtOnce() throws Exception {
+        Files.writeString(data.resolve("PG_VERSION"), "13\n");
+        Path programs = Path.of(resource().parameters().text("bin-directory"));
+        executable(programs.resolve("postgres"), "#!/bin/sh\necho 'postgres (PostgreSQL) 13.20'\n");
+
+        assertThat(((Preflight) kit()).preflight(resource()).toString()).contains("ERROR", "15 or later", "postgresql:16/server");
+        assertThatThrownBy(() -> kit().restore(resource())).hasMessageContaining("needs PostgreSQL 15 or later, not 13");
+    }
+
+    @Test
+    void aStartEndsWhenTheServerRefusesTheKit() throws Exception {
+        Files.writeString(data.resolve("pg_hba.conf"), "local all all reject\n");
+
+        assertThatThrownBy(() -> kit().restore(resource()))
+                .isInstanceOfSatisfying(KitException.class, e -> assertThat(e.kind()).isEqualTo(KitException.Kind.DENIED))
+                .hasMessageContainingAll("refuses the session of this kit", "FATAL");
     }
 
     @Test

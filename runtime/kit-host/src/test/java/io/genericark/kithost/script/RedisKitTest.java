@@ -131,6 +131,23 @@ class RedisKitTest extends SampleKitContract {
     }
 
     @Test
+    void aStartEndsWhenTheReadyServerListensElsewhere() {
+        assertThatThrownBy(() -> kit().restore(resourceWith("address", "127.0.0.2")))
+                .hasMessageContainingAll("Connection refused", "address=ADDRESS");
+    }
+
+    @Test
+    void aFrozenServerIsUnanswered() throws Exception {
+        kit().restore(resource());
+        Services.freeze(Services.pid(data.resolve("redis.pid")));
+
+        Health seen = kit().quickCheck(resource());
+        breakResource();
+
+        assertThat(seen).isInstanceOf(Health.Unanswered.class);
+    }
+
+    @Test
     void aWrongPasswordIsNoFailureOfTheServer() throws Exception {
         kit().restore(resource());
         ContractContext wrong = resourceWith("password", "another");
