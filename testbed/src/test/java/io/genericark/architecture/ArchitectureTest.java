@@ -247,6 +247,14 @@ class ArchitectureTest {
     }
 
     @Test
+    void noProcessHasATimerThatDropsAFailedTaskSilently() throws IOException {
+        var timer = Pattern.compile("ScheduledThreadPool|newSingleThreadScheduledExecutor");
+
+        assertThat(sourcesWith(timer, "runtime")) // the SDK only aborts its calls with its own
+                .containsExactlyInAnyOrder(ROOT + "process.Threads", ROOT + "aws.calls.AwsClients");
+    }
+
+    @Test
     void onlyThePlatformNamesTheFilesAndProgramsOfLinux() throws IOException {
         var linux = Pattern.compile("\"(/proc\\b|/sys\\b|/dev/null|unix:|posix:|setsid\"|nice\"|setpriv\")");
         assertThat(sourcesWith(linux, "runtime", "shell"))

@@ -37,8 +37,7 @@ public final class AdminServer implements AutoCloseable {
     private final CommandRuns commands;
     private final List<AdminSocket> sockets = new ArrayList<>();
     private final Set<AdminConnection> clients = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("admin-silence").daemon().factory());
+    private final ScheduledExecutorService clock = Threads.timer("admin-silence");
 
     private AdminServer(AdminService service) {
         this.service = service;
@@ -60,7 +59,7 @@ public final class AdminServer implements AutoCloseable {
         }
         var nanos = longestSilence.toNanos();
         var _ = server.clock.scheduleWithFixedDelay(
-                Threads.round(() -> server.closeIdle(nanos)), nanos / 10, nanos / 10, TimeUnit.NANOSECONDS);
+                () -> server.closeIdle(nanos), nanos / 10, nanos / 10, TimeUnit.NANOSECONDS);
         return server;
     }
 

@@ -1,5 +1,9 @@
 package io.genericark.process;
 
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -16,24 +20,20 @@ import org.slf4j.LoggerFactory;
  */
 public final class Threads {
     private static final Duration RETRY_AFTER = Duration.ofMillis(100);
+    private static final Duration REPEAT_AFTER = Duration.ofSeconds(1);
 
     /** Its thread exists from the first use of this class, since it could not be started when it is needed. */
-    private static final ScheduledThreadPoolExecutor STARTER = starter();
+    private static final ScheduledExecutorService STARTER = timer("thread-starter");
 
     private static volatile Thread.@Nullable UncaughtExceptionHandler onDeath;
 
     private Threads() {}
 
-    private static ScheduledThreadPoolExecutor starter() {
-        var starter = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().name("thread-starter").daemon().factory());
-        var _ = patiently(starter::prestartCoreThread);
-        return starter;
-    }
 
-    /** Says how the process ends when a thread of this class dies. To be called early in {@code main}. */
+    /** Says how the process ends when the calling thread, or one of this class, dies. To be called early in {@code main}. */
     public static void whenOneDies(Thread.UncaughtExceptionHandler handler) {
         onDeath = handler;
+        Thread.currentThread().setUncaughtExceptionHandler(handler);
     }
 
     /** Runs a task on a new daemon thread, as soon as there is room for one. Never blocks. */
@@ -86,19 +86,68 @@ public final class Threads {
     }
 
     /**
-     * Wraps one round of a periodic task, so that the next round follows a failed one. A scheduled executor would end the task silently.
-     * Any other error counts as the death of the thread.
+     * An executor with one thread, which exists from now on. Java's own would drop a failed task silently, and with it all that the task
+     * would have scheduled. Here a periodic task goes on with its next round, and any other {@link Runnable} runs again after a second.
+     * Only {@code submit} leaves a failure to its caller. Tasks that come after a shutdown are discarded.
      */
+    public static ScheduledExecutorService timer(String name) {
+        var timer = new Timer(name);
+        timer.setRemoveOnCancelPolicy(true);
+        var _ = patiently(timer::prestartCoreThread);
+        return timer;
+    }
+
+    private static final class Timer extends ScheduledThreadPoolExecutor {
+        Timer(String name) {
+            super(1, work -> unstarted(name, work), new DiscardPolicy());
+        }
+
+        @Override
+        public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+            return super.schedule(
+                    () -> {
+                        if (!tryRunning(task)) {
+                            var _ = schedule(task, REPEAT_AFTER.toNanos(), TimeUnit.NANOSECONDS);
+                        }
+                    },
+                    delay,
+                    unit);
+        }
+
+        @Override
+        public Future<?> submit(Runnable task) {
+            return submit(Executors.callable(task));
+        }
+
+        @Override
+        public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long first, long pause, TimeUnit unit) {
+            return super.scheduleWithFixedDelay(round(task), first, pause, unit);
+        }
+
+        @Override
+        public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long first, long period, TimeUnit unit) {
+            return super.scheduleAtFixedRate(round(task), first, period, unit);
+        }
+    }
+
+    /** Wraps one round of a loop, so that the next round follows a failed one. */
     public static Runnable round(Runnable task) {
         return () -> {
-            var thread = Thread.currentThread();
-            try {
-                task.run();
-            } catch (RuntimeException | OutOfMemoryError e) {
-                LoggerFactory.getLogger(Threads.class).warn("{} failed: {}", thread.getName(), e.toString());
-            } catch (Error e) {
-                Objects.requireNonNull(thread.getUncaughtExceptionHandler()).uncaughtException(thread, e);
-            }
+            var _ = tryRunning(task);
         };
+    }
+
+    /** Logs an exception, or the lack of room for a thread. Any other error counts as the death of this thread. */
+    private static boolean tryRunning(Runnable task) {
+        var thread = Thread.currentThread();
+        try {
+            task.run();
+            return true;
+        } catch (RuntimeException | OutOfMemoryError e) {
+            LoggerFactory.getLogger(Threads.class).warn("{} failed: {}", thread.getName(), e.toString());
+        } catch (Error e) {
+            Objects.requireNonNull(thread.getUncaughtExceptionHandler()).uncaughtException(thread, e);
+        }
+        return false;
     }
 }

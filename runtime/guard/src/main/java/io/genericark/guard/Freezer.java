@@ -20,6 +20,7 @@ interface Freezer {
     static Freezer ofControlGroups() {
         Executor writer = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("freezer").factory());
+        writer.execute(() -> {}); // starts the thread, for which a full process table would have no room later
         return new Freezer() {
             @Override
             public void freeze(ProcessMarker node) {

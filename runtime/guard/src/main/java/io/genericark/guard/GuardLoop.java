@@ -1,5 +1,6 @@
 package io.genericark.guard;
 
+import io.genericark.process.Threads;
 import io.genericark.guard.ReleaseReport.Cause;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.release.FailedRelease;
@@ -310,7 +311,7 @@ final class GuardLoop {
 
     /** Removes one resource on a thread of its own, because a slow command must not delay the lease check. */
     private void removeBeside(HeldResources now, String tag) {
-        Thread.ofPlatform().daemon().name("remove " + tag).start(() -> {
+        Threads.start("remove " + tag, () -> {
             Release.Result result = one(now, tag);
             boolean foundNothing = result.left().isEmpty() && result.took().isEmpty();
             around.answers()
@@ -323,7 +324,7 @@ final class GuardLoop {
 
     private void forgetBeside(String tag) {
         forgetting.incrementAndGet();
-        Thread.ofPlatform().daemon().name("forget " + tag).start(() -> {
+        Threads.start("forget " + tag, () -> {
             List<FailedRelease> left = around.release().forget(tag);
             forgetting.decrementAndGet();
             around.answers().accept(new Answer.Removed(tag, ReleaseOutcome.of(left)));

@@ -1,5 +1,6 @@
 package io.genericark.guard;
 
+import io.genericark.process.Threads;
 import io.genericark.guard.ReleaseReport.Cause;
 import io.genericark.release.FailedRelease;
 import io.genericark.release.Release;
@@ -156,7 +157,7 @@ final class Releases {
         long due = since + release.allowedMillis(held.fenceMillis()) * NANOS_PER_MILLI;
         var result = new CompletableFuture<Release.Result>();
         underWay = new UnderWay(wanted, now(), since, due, held, result);
-        Thread.ofPlatform().daemon().name("release").start(() -> {
+        Threads.start("release", () -> {
             try {
                 result.complete(release.all(held.mark(), held.fenceMillis()));
             } catch (RuntimeException | Error e) {

@@ -1,5 +1,6 @@
 package io.genericark.release;
 
+import io.genericark.process.Threads;
 import io.genericark.release.ReleaseFiles.Found;
 import java.io.IOException;
 import java.time.Duration;
@@ -76,7 +77,7 @@ public final class HeldFiles {
     /** Reads all release steps. If the disk does not answer in this time, returns those of the last refresh. */
     Found steps(Duration atMost) {
         CompletableFuture<String> problem = new CompletableFuture<>();
-        Thread.ofPlatform().daemon().name("release-files").start(() -> problem.complete(problemOfRefresh()));
+        Threads.start("release-files", () -> problem.complete(problemOfRefresh()));
         String why;
         try {
             why = problem.get(atMost.toNanos(), TimeUnit.NANOSECONDS);

@@ -1,5 +1,6 @@
 package io.genericark.release;
 
+import io.genericark.process.Threads;
 import io.genericark.process.Boottime;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
@@ -51,7 +52,7 @@ final class ProcessKiller {
             left.complete(new Killed(0, UNKNOWN, Boottime.nanos()));
             return left;
         }
-        Thread.ofPlatform().daemon().name("kill").start(() -> {
+        Threads.start("kill", () -> {
             try {
                 var killed = MarkedProcesses.killAll(marks, within);
                 long now = Boottime.nanos();

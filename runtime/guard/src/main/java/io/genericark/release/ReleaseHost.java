@@ -1,5 +1,6 @@
 package io.genericark.release;
 
+import io.genericark.process.Threads;
 import io.genericark.process.Boottime;
 import io.genericark.process.FileAccess;
 import io.genericark.process.JavaOptions;
@@ -122,7 +123,7 @@ public final class ReleaseHost {
         builder.environment().put(Release.GUARD, lines.getFirst());
         JavaOptions.hide(builder.environment());
         var started = new Session(Processes.CURRENT.startLeader(builder, List.of()), new HashMap<>());
-        Thread.ofPlatform().daemon().name("release host").start(() -> listen(started));
+        Threads.start("release host", () -> listen(started));
         return started;
     }
 

@@ -1,5 +1,6 @@
 package io.genericark.release;
 
+import io.genericark.process.Threads;
 import io.genericark.process.Boottime;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +49,7 @@ final class StepRuns {
         }
         Run run = new Run(tag, steps, allowedMillis, new CompletableFuture<>());
         last.put(tag, run);
-        Thread.ofPlatform().daemon().name("release " + tag).start(() -> perform(run, variables, before));
+        Threads.start("release " + tag, () -> perform(run, variables, before));
         return run;
     }
 

@@ -54,8 +54,7 @@ public final class HistoryRecorder implements AutoCloseable {
 
     private final HistoryStore store;
     private final Queue<AppliedCommand> commands = new ArrayDeque<>();
-    private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("history").daemon().factory());
+    private final ScheduledExecutorService writer = Threads.timer("history");
     private final List<HistoryEntry> waiting = new ArrayList<>();
     private @Nullable UUID log;
     private @Nullable OpenOperations open;
@@ -97,7 +96,7 @@ public final class HistoryRecorder implements AutoCloseable {
     /** Writes every second what is new. */
     public void start() {
         var _ = writer.scheduleWithFixedDelay(
-                Threads.round(this::write), WRITE_EVERY_MILLIS, WRITE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+                this::write, WRITE_EVERY_MILLIS, WRITE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Queues a command that was applied on this node, so that operations are derived from it. */

@@ -85,7 +85,7 @@ public final class Host {
             Catalogue catalogue,
             Consumer<FromHost> out,
             Consumer<HostExit> exit) {
-        this(settings, hostId, catalogue, out, exit, deadlines());
+        this(settings, hostId, catalogue, out, exit, Threads.timer("deadlines"));
     }
 
     /** @param clock runs the timeouts and grace periods */
@@ -105,13 +105,6 @@ public final class Host {
         this.clock = clock;
         this.warmUps = new WarmUps(catalogue, clock, () -> ActionWarmUp.run(settings, hostId));
         this.calls = new CallsInFlight(settings.callsFile(), endOfCallsSentNow());
-    }
-
-    private static ScheduledExecutorService deadlines() {
-        var clock = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().name("deadlines").daemon().factory());
-        clock.setRemoveOnCancelPolicy(true);
-        return clock;
     }
 
     /** Handles one message from the node. */

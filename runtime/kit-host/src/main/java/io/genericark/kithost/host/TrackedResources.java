@@ -1,5 +1,6 @@
 package io.genericark.kithost.host;
 
+import io.genericark.process.Threads;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kithost.child.Children;
@@ -77,7 +78,7 @@ final class TrackedResources {
                     tag,
                     CompletableFuture.runAsync(
                             () -> discard(tag),
-                            Thread.ofPlatform().name("discard." + tag).daemon()::start));
+                            work -> Threads.start("discard." + tag, work)));
         }
     }
 

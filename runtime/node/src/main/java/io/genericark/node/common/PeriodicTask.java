@@ -25,8 +25,7 @@ public final class PeriodicTask implements AutoCloseable {
     /** Pauses for the interval between runs, but for five seconds at most. Never runs the task if the interval is zero. */
     public PeriodicTask(String name, Task task, Duration interval) {
         this.task = task;
-        timer = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().name(name).daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+        timer = Threads.timer(name);
         if (interval.isPositive()) {
             schedule(interval.compareTo(LONGEST_PAUSE) < 0 ? interval.toNanos() : LONGEST_PAUSE.toNanos());
         }
@@ -58,7 +57,7 @@ public final class PeriodicTask implements AutoCloseable {
     }
 
     private void run() {
-        Threads.round(this::runOnce).run();
+        Threads.round(this::runOnce).run(); // the next round is the repetition
     }
 
     private void runOnce() {

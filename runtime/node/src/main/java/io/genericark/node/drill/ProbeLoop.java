@@ -42,8 +42,7 @@ final class ProbeLoop implements AutoCloseable {
     private final Probe probe;
     private final LongSupplier bootNanos;
     private final Queue<Consumer<OutageMeter>> results = new ArrayDeque<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("probe").daemon().factory());
+    private final ScheduledExecutorService timer = Threads.timer("probe");
 
     private final List<Gap> gaps = new ArrayList<>();
     private OptionalLong lastAnswer = OptionalLong.empty();
@@ -53,7 +52,7 @@ final class ProbeLoop implements AutoCloseable {
         this.bootNanos = bootNanos;
         Runnable request =
                 probe.kind() == Probe.Kind.COMMAND ? this::request : () -> Thread.startVirtualThread(this::request);
-        var _ = timer.scheduleWithFixedDelay(Threads.round(request), 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(request, 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Hands over the results since the last call. */

@@ -1,5 +1,6 @@
 package io.genericark.node.kits;
 
+import io.genericark.process.Threads;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.Message;
@@ -43,8 +44,7 @@ public final class PushedKits implements AutoCloseable {
     private final TakenPushes file;
     private final Consumer<SortedMap<String, Long>> taken;
     private final Runnable written;
-    private final ScheduledExecutorService disk = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("pushed-kits").daemon().factory());
+    private final ScheduledExecutorService disk = Threads.timer("pushed-kits");
     private volatile ClusterState newest = ClusterState.EMPTY;
     private volatile SortedMap<String, PushedKit> seen = new TreeMap<>();
     private volatile SortedMap<String, TakenPushes.Taken> known;
@@ -84,11 +84,7 @@ public final class PushedKits implements AutoCloseable {
     }
 
     private void workLater(long millis) {
-        try {
-            var _ = disk.schedule(this::work, millis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException closed) {
-            LOG.trace("ending", closed);
-        }
+        var _ = disk.schedule(this::work, millis, TimeUnit.MILLISECONDS);
     }
 
     private void work() {

@@ -1,5 +1,6 @@
 package io.genericark.node.membership;
 
+import io.genericark.process.Threads;
 import io.genericark.admin.AdminReply;
 import io.genericark.consensus.ConsensusSettings;
 import io.genericark.consensus.PassiveVoter;
@@ -73,8 +74,7 @@ public final class ClusterBootstrap implements AutoCloseable {
     private final Optional<FoundingStore> founding;
     private Optional<Diagnostic> mismatch = Optional.empty();
     private final CountDownLatch peersKnown = new CountDownLatch(1);
-    private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("forming").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledExecutorService timer = Threads.timer("forming");
     private volatile LogOwnership own;
     private volatile boolean hasProblems;
     private volatile Optional<Diagnostic> removal = Optional.empty();

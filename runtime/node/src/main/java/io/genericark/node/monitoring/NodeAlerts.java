@@ -42,8 +42,7 @@ final class NodeAlerts implements AutoCloseable {
     private final Supplier<Map<Tag, Long>> unprotectedSince;
     private final AlertMonitor monitor;
     private final AtomicInteger waiting = new AtomicInteger();
-    private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("alerts").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledExecutorService timer = Threads.timer("alerts");
     private String lastFailure = "";
 
     NodeAlerts(
@@ -70,7 +69,7 @@ final class NodeAlerts implements AutoCloseable {
         problems.ask(monitor::problems);
         replicatedState.onCommand(this::applied);
         var _ = timer.scheduleWithFixedDelay(
-                Threads.round(this::tick), EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+                this::tick, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void applied(AppliedCommand applied) {

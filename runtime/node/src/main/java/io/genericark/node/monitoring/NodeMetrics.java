@@ -50,8 +50,7 @@ final class NodeMetrics implements AutoCloseable {
     private final OperationTotals operations;
     private final List<MetricsOutlet> outlets = new ArrayList<>();
     private final Map<MetricsOutlet, Diagnostic> problems = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("metrics").daemon().factory());
+    private final ScheduledExecutorService timer = Threads.timer("metrics");
 
     NodeMetrics(
             NodeSettings settings,
@@ -70,7 +69,7 @@ final class NodeMetrics implements AutoCloseable {
         settings.metrics().listen().ifPresent(at -> outlets.add(new MetricsServer(at, this::now, clocks::bootNanos)));
         settings.metrics().file().ifPresent(file -> outlets.add(new MetricsFile(file, this::now)));
         if (!outlets.isEmpty()) {
-            var _ = timer.scheduleWithFixedDelay(Threads.round(this::renew), 0, EVERY_SECONDS, TimeUnit.SECONDS);
+            var _ = timer.scheduleWithFixedDelay(this::renew, 0, EVERY_SECONDS, TimeUnit.SECONDS);
         }
     }
 

@@ -46,8 +46,7 @@ public final class PluginService implements AutoCloseable {
     private final PluginReconciler reconciler;
     private final PluginListing listing;
     private final ReentrantLock oneChange = new ReentrantLock();
-    private final ScheduledExecutorService rounds = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("plugins").daemon().factory());
+    private final ScheduledExecutorService rounds = Threads.timer("plugins");
     private volatile Function<AdminRequest.ToNode, AdminReply> peers =
             _ -> new AdminReply.Failed(Failure.UNAVAILABLE, Message.of("this node is starting"));
     private volatile Map<String, ClusterPlugin> seen = Map.of();
@@ -77,18 +76,14 @@ public final class PluginService implements AutoCloseable {
 
     void start() {
         var millis = BETWEEN_ROUNDS.toMillis();
-        var _ = rounds.scheduleWithFixedDelay(Threads.round(this::reconcile), millis, millis, TimeUnit.MILLISECONDS);
+        var _ = rounds.scheduleWithFixedDelay(this::reconcile, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     /** Takes a newer state. Returns at once. */
     void follow(ClusterState state) {
         if (cluster.hasJoined(state) && !state.kits().plugins().equals(seen)) {
             seen = state.kits().plugins();
-            try {
-                rounds.execute(this::reconcile);
-            } catch (RejectedExecutionException closed) {
-                LOG.trace("ending", closed);
-            }
+            rounds.execute(this::reconcile);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.genericark.node.replica;
 
+import java.util.concurrent.ScheduledExecutorService;
+import io.genericark.process.Threads;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
@@ -40,8 +42,7 @@ public final class Replicas implements AutoCloseable {
     private final NodeContext node;
     private final KitHosts kitHosts;
     private final Supplier<NodeView> view;
-    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("replicas").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledExecutorService thread = Threads.timer("replicas");
 
     private final SortedMap<Tag, ReplicaReconciler> reconcilers = new TreeMap<>();
     private final Map<ReplicaReconciler, Long> actions = new HashMap<>();
