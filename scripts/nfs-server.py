@@ -269,7 +269,7 @@ class Ganesha:
             if answer.timed_out:
                 return {'health': 'unanswered', 'reason': f'Ganesha does not answer for {directory}'}
             if cause := re.search(r'Connection refused|[\w ]*unreachable|No route.*', answer.stderr):
-                return {'health': 'failed', 'reason': f'Ganesha cannot be reached on {self.address}, port {self.port}: {cause.group().strip()}'}
+                return {'health': 'failed', 'reason': f'Ganesha cannot be reached on {self.address}, port {self.port}: {cause[0].strip()}'}
             if status in ERRORS:
                 return {'health': 'failed', 'reason': f'Ganesha cannot serve {directory}: {ERRORS[status]}'}
             if status != 0:
@@ -279,7 +279,8 @@ class Ganesha:
 
     def check_disks(self) -> 'HealthWords':
         """XFS still tells its free space after it has shut down."""
-        found = self.ctx.exec(['stat', '--dereference', '--format=', '--', *self.directories], timeout=max(500, min(ANSWER_MILLIS, self.ctx.time_left() - 1000)))
+        found = self.ctx.exec(['stat', '--dereference', '--format=', '--', *self.directories],
+                              timeout=max(500, min(ANSWER_MILLIS, self.ctx.time_left() - 1000)))
         if found.timed_out:
             return {'health': 'unanswered', 'reason': 'the disk of an exported directory does not answer'}
         if found.exit_code == 1:

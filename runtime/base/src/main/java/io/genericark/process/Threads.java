@@ -1,11 +1,11 @@
 package io.genericark.process;
 
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -28,7 +28,6 @@ public final class Threads {
     private static volatile Thread.@Nullable UncaughtExceptionHandler onDeath;
 
     private Threads() {}
-
 
     /** Says how the process ends when the calling thread, or one of this class, dies. To be called early in {@code main}. */
     public static void whenOneDies(Thread.UncaughtExceptionHandler handler) {
@@ -116,7 +115,7 @@ public final class Threads {
 
         @Override
         public Future<?> submit(Runnable task) {
-            return submit(Executors.callable(task));
+            return submit(Executors.callable(task, true));
         }
 
         @Override

@@ -1,8 +1,8 @@
 package io.genericark.guard;
 
-import io.genericark.process.Threads;
 import io.genericark.guard.ReleaseReport.Cause;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.Threads;
 import io.genericark.release.FailedRelease;
 import io.genericark.release.Release;
 import java.util.List;

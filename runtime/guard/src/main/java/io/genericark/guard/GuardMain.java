@@ -59,11 +59,12 @@ public final class GuardMain {
         UndeliveredNotices undelivered = new UndeliveredNotices(directory);
         GuardOutput output = new GuardOutput(Path.of(args[0]), undelivered);
         Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
-            // Exiting at once could leave a release unfinished. So it ends as after the node's death, and a living node starts another.
+            // Exiting at once could leave a release unfinished. So it ends as after the node's death, and a living node
+            // starts another.
             orders.add(new Order.Will(LastWill.NONE));
             orders.add(new Order.InputEnded());
             output.log("the guard releases everything and exits: its thread " + thread.getName() + " died of " + error);
-error.printStackTrace();
+            error.printStackTrace();
         });
         Thread.ofPlatform().daemon().name("orders").start(() -> read(orders, output));
         HeldFiles files = new HeldFiles(new ReleaseFiles(directory));

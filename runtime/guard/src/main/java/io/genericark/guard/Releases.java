@@ -1,7 +1,7 @@
 package io.genericark.guard;
 
-import io.genericark.process.Threads;
 import io.genericark.guard.ReleaseReport.Cause;
+import io.genericark.process.Threads;
 import io.genericark.release.FailedRelease;
 import io.genericark.release.Release;
 import java.util.ArrayList;

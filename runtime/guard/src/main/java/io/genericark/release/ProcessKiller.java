@@ -1,10 +1,10 @@
 package io.genericark.release;
 
-import io.genericark.process.Threads;
 import io.genericark.process.Boottime;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
 import io.genericark.process.ProcessTable;
+import io.genericark.process.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.genericark.release;
 
-import io.genericark.process.Threads;
 import io.genericark.process.Boottime;
 import io.genericark.process.FileAccess;
 import io.genericark.process.JavaOptions;
 import io.genericark.process.Processes;
+import io.genericark.process.Threads;
 import io.genericark.release.ReleaseHostLines.Kind;
 import io.genericark.release.ReleaseHostLines.Order;
 import io.genericark.release.ReleaseHostLines.Report;

@@ -1,7 +1,7 @@
 package io.genericark.release;
 
-import io.genericark.process.Threads;
 import io.genericark.process.Boottime;
+import io.genericark.process.Threads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.genericark.kithost.host;
 
-import io.genericark.process.Threads;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.supervision.Declaration;
 import io.genericark.kithost.supervision.SupervisedResource;
 import io.genericark.kithost.supervision.Supervision;
+import io.genericark.process.Threads;
 import io.genericark.release.ReleaseFiles;
 import java.io.IOException;
 import java.util.Map;
@@ -75,10 +75,7 @@ final class TrackedResources {
     void stopped(String tag) {
         if (stopping.remove(tag)) {
             discarding.put(
-                    tag,
-                    CompletableFuture.runAsync(
-                            () -> discard(tag),
-                            work -> Threads.start("discard." + tag, work)));
+                    tag, CompletableFuture.runAsync(() -> discard(tag), work -> Threads.start("discard." + tag, work)));
         }
     }
 

@@ -140,7 +140,8 @@ class MariadbKitTest extends SampleKitContract {
         kit().restore(resource());
         server().ask("alter user mysql@localhost account lock");
 
-        assertThatThrownBy(() -> kit().restore(resource())).hasMessageContainingAll("refuses the session of this kit", "account is locked");
+        assertThatThrownBy(() -> kit().restore(resource()))
+                .hasMessageContainingAll("refuses the session of this kit", "account is locked");
     }
 
     @Test

@@ -97,7 +97,8 @@ class NginxKitTest extends SampleKitContract {
     void recoverReplacesAFrozenServerWithinItsTimeout() throws Exception {
         kit().restore(resource());
         var master = ProcessHandle.of(Services.pid(pidFile)).orElseThrow();
-        await().atMost(Duration.ofMinutes(1)).until(() -> master.children().findAny().isPresent());
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> master.children().findAny().isPresent());
         Services.freeze(master.pid());
         Services.freeze(master.children().findAny().orElseThrow().pid());
         assertThat(kit().quickCheck(resource())).isInstanceOf(Health.Unanswered.class);

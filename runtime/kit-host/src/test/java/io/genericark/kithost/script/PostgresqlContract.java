@@ -1,13 +1,13 @@
 package io.genericark.kithost.script;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.genericark.api.KitException;
-import io.genericark.api.Preflight;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.Health;
+import io.genericark.api.KitException;
+import io.genericark.api.Preflight;
 import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.protocol.Python;
 import java.io.IOException;
@@ -171,8 +171,10 @@ abstract class PostgresqlContract extends SampleKitContract {
         Path programs = Path.of(resource().parameters().text("bin-directory"));
         executable(programs.resolve("postgres"), "#!/bin/sh\necho 'postgres (PostgreSQL) 13.20'\n");
 
-        assertThat(((Preflight) kit()).preflight(resource()).toString()).contains("ERROR", "15 or later", "postgresql:16/server");
-        assertThatThrownBy(() -> kit().restore(resource())).hasMessageContaining("needs PostgreSQL 15 or later, not 13");
+        assertThat(((Preflight) kit()).preflight(resource()).toString())
+                .contains("ERROR", "15 or later", "postgresql:16/server");
+        assertThatThrownBy(() -> kit().restore(resource()))
+                .hasMessageContaining("needs PostgreSQL 15 or later, not 13");
     }
 
     @Test
@@ -180,7 +182,8 @@ abstract class PostgresqlContract extends SampleKitContract {
         Files.writeString(data.resolve("pg_hba.conf"), "local all all reject\n");
 
         assertThatThrownBy(() -> kit().restore(resource()))
-                .isInstanceOfSatisfying(KitException.class, e -> assertThat(e.kind()).isEqualTo(KitException.Kind.DENIED))
+                .isInstanceOfSatisfying(
+                        KitException.class, e -> assertThat(e.kind()).isEqualTo(KitException.Kind.DENIED))
                 .hasMessageContainingAll("refuses the session of this kit", "FATAL");
     }
 

@@ -1,6 +1,5 @@
 package io.genericark.node.membership;
 
-import io.genericark.process.Threads;
 import io.genericark.admin.AdminReply;
 import io.genericark.consensus.ConsensusSettings;
 import io.genericark.consensus.PassiveVoter;
@@ -21,6 +20,7 @@ import io.genericark.node.common.NodeProblems;
 import io.genericark.node.common.NodeSettings;
 import io.genericark.node.common.ReplicatedState;
 import io.genericark.node.divergence.DivergenceMonitor;
+import io.genericark.process.Threads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,8 +37,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;

@@ -17,8 +17,6 @@ import io.genericark.process.Threads;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -68,8 +66,7 @@ final class NodeAlerts implements AutoCloseable {
                 new SenderProcess(directory, settings.secretsDir().toAbsolutePath()));
         problems.ask(monitor::problems);
         replicatedState.onCommand(this::applied);
-        var _ = timer.scheduleWithFixedDelay(
-                this::tick, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::tick, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void applied(AppliedCommand applied) {

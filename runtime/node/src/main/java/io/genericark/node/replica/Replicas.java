@@ -1,7 +1,5 @@
 package io.genericark.node.replica;
 
-import java.util.concurrent.ScheduledExecutorService;
-import io.genericark.process.Threads;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
@@ -17,6 +15,7 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.node.common.NodeContext;
 import io.genericark.node.execution.KitDiagnostics;
 import io.genericark.node.execution.KitHosts;
+import io.genericark.process.Threads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +24,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
