@@ -145,8 +145,11 @@ export function recover(ctx) {
     requireGoodConfiguration(ctx);
     ctx.gate();
     ctx.kill(pid, 'HUP');
-    for (const deadline = ctx.timeLeft() - 3000; ctx.timeLeft() > deadline; ctx.sleep(200)) {
-      if (answers(ctx)) return;
+    for (let waited = 0; waited < 3000; waited += 200) {
+      const found = verdict(ctx);
+      if (!found) return;
+      if (found.health === 'unanswered') break; // that request has waited for the whole time
+      ctx.sleep(200);
     }
   }
   end(ctx);
