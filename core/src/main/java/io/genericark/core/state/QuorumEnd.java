@@ -12,12 +12,14 @@ import java.util.Optional;
 public final class QuorumEnd {
     private QuorumEnd() {}
 
-    /** Whether the nodes that go on are no majority without this one. The store counts as a voter. */
+    /** Whether the nodes that go on are no majority without this one. The store counts unless they have reported that they cannot use it. */
     public static boolean follows(ClusterState state, NodeId leaving) {
         var staying = state.nodes().values().stream()
                 .filter(node -> !node.id().equals(leaving) && node.presence().mayAct() && !node.endsQuorum())
-                .count();
-        return staying > 0 && staying + (state.store() == null ? 0 : 1) < state.majority();
+                .toList();
+        var hasStore = state.store() != null
+                && staying.stream().anyMatch(node -> StoreProblems.of(node).isEmpty());
+        return !staying.isEmpty() && staying.size() + (hasStore ? 1 : 0) < state.majority();
     }
 
     /** Whether this stopping node has yet to announce the end. Its own services go first, unless their stop is blocked. */

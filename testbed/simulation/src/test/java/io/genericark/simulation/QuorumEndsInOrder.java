@@ -5,6 +5,7 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.StoreProblems;
 
 /** No service is left to a forced stop because a node has stopped cleanly, unless its own stop is blocked. */
 final class QuorumEndsInOrder implements Invariant {
@@ -15,10 +16,12 @@ final class QuorumEndsInOrder implements Invariant {
                 || !before.has(Feature.ORDERLY_QUORUM_END)) {
             return;
         }
-        var voters = after.nodes().values().stream()
-                        .filter(node -> node.presence().mayAct())
-                        .count()
-                + (after.store() == null ? 0 : 1);
+        var staying = after.nodes().values().stream()
+                .filter(node -> node.presence().mayAct())
+                .toList();
+        var hasStore = after.store() != null
+                && staying.stream().anyMatch(node -> node.problems().stream().noneMatch(StoreProblems::isUnusable));
+        var voters = staying.size() + (hasStore ? 1 : 0);
         var owned = Hierarchies.withPlacement(
                 after,
                 placement -> placement.phase() == Phase.PLACED
