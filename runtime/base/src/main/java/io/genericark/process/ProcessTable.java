@@ -107,7 +107,7 @@ public final class ProcessTable {
         return Platform.isWindows() ? "" : target(PROC.resolve(Long.toString(pid), "fd", descriptor));
     }
 
-    private static String target(Path descriptor) {
+    static String target(Path descriptor) {
         try {
             return Files.readSymbolicLink(descriptor).toString();
         } catch (IOException closed) {

@@ -416,15 +416,15 @@ class DeclaredKitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void noDaemonIsStartedNextToOneThatWasRestartedByHand(boolean hasOwnRecover) throws IOException {
+    @CsvSource({"false, ./server", "true, ./server", "false, ./server --verbose"})
+    void noDaemonIsStartedNextToOneThatWasRestartedByHand(boolean hasOwnRecover, String command) throws IOException {
         daemon("echo >>starts; ./server &", SERVER);
         if (hasOwnRecover) {
             files.executable(draft(), "recover", "./restore");
         }
         succeed(RESTORE);
         crash();
-        var byHand = new ProcessBuilder(file("server").toString())
+        var byHand = new ProcessBuilder(command.split(" "))
                 .directory(file("").toFile())
                 .start();
         assertThat(run(QUICK_CHECK).outcome()).isEqualTo(Outcome.FAILED);

@@ -193,6 +193,48 @@ class LeftoversTest {
         assertThat(removed.warning()).isEmpty();
     }
 
+    /** It keeps its handler, needs 9 s to save, and gives that up at a second SIGTERM. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            port.close() | pass
+            pass         | os.write(dump, bytes(4096))
+            """)
+    void norDoesOneThatHasClosedItsPortOrIsStillWriting(String first, String each) {
+        requireProgram("python3", "python3");
+        var server = """
+                exec python3 -c '
+                import os, signal, socket, time
+                port = socket.create_server(("127.0.0.1", 0))
+                dump = os.open("dump", os.O_WRONLY | os.O_CREAT | os.O_SYNC, 0o600)
+                def stop(*_):
+                    signal.signal(signal.SIGTERM, lambda *_: os._exit(1))
+                    %s
+                    for _ in range(18):
+                        %s
+                        time.sleep(0.5)
+                    open("saved", "w")
+                    os._exit(0)
+                signal.signal(signal.SIGTERM, stop)
+                open("up", "w")
+                time.sleep(600)'
+                """.formatted(first, each);
+
+        var removed = removeInACluster("./server", "kill $(cat pid)", server, 16_000);
+
+        assertThat(directory.resolve("scripts/shop/saved")).exists();
+        assertThat(removed.warning()).isEmpty();
+    }
+
+    @Test
+    void aBusyServerThatTheRemoveHasNotReachedStillGetsSigtermAndItsTime() {
+        var server = SAVING.formatted("").replace("sleep 0.1", "echo work >>log; sync log; sleep 0.1");
+
+        var removed = removeInACluster("./server", "true", server, 8_000);
+
+        assertThat(directory.resolve("scripts/shop/saved")).exists();
+        assertThat(removed.warning()).contains("ended it with SIGTERM");
+    }
+
     /** It has no port, keeps its handler, and gives up its job at a second SIGTERM. */
     private static final String WORKER = """
             exec python3 -c '

@@ -84,7 +84,7 @@ final class DaemonSupervision extends Supervision {
 
     /**
      * Keeps ark from starting a daemon next to one that was started by hand: before its first start, or after its processes have vanished
-     * while another has the same command line. A check that notices a crash late then gets the time of a stop. A new owner does not ask,
+     * while another looks like them. A check that notices a crash late then gets the time of a stop. A new owner does not ask,
      * because its check may still see the last one, as through a file on a shared disk.
      */
     private Reply awaitNoOtherCopy(KitCalls calls) throws KitException, InterruptedException {
@@ -106,7 +106,8 @@ final class DaemonSupervision extends Supervision {
                         calls.timeouts().remove().toMillis(),
                         calls.context().timeLeft().toMillis() / 2)
                 : 0;
-        while (askWithin(calls, BEFORE_A_START).outcome().isInService()) {
+        while (askWithin(calls, BEFORE_A_START).outcome().isInService()
+                && (!hasVanished || resource.lookalikes().mayExist())) {
             if (ProcessStop.millisSince(since) >= longest) {
                 return Reply.of(
                         Outcome.BROKEN,

@@ -90,7 +90,7 @@ final class DelegatingSupervision extends Supervision {
         if (resource.unfinishedRemove().isPresent()) {
             since = stop.lateSignalNanos().orElse(since);
         } else if (calls.request().isObserved()) {
-            List<Long> saving = stop.await(since, timeout, Asked.THE_KIT);
+            List<Long> saving = stop.awaitSaving(since, timeout);
             if (!saving.isEmpty() && stop.lateSignalNanos().isPresent()) {
                 resource.setUnfinishedRemove(removed);
                 return Reply.of(

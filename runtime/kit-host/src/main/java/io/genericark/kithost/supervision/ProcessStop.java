@@ -5,6 +5,7 @@ import io.genericark.kithost.supervision.SignalOrder.Phase;
 import io.genericark.process.Boottime;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.Platform;
+import io.genericark.process.ProcessActivity;
 import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /**
  * One stop of a service's processes: the signal by the {@link SignalOrder}, and SIGKILL when the time is over. If its action is cut short, the
@@ -42,6 +44,7 @@ final class ProcessStop {
     private final Signals.Signal signal;
     private final SignalOrder order = new SignalOrder();
     private final Set<Long> hadHandler = new HashSet<>();
+    private final Set<Long> hadPort = new HashSet<>();
     private final Set<Long> cannotSave = new HashSet<>();
     private final Set<String> late = new LinkedHashSet<>();
     private final Map<Long, Long> lateSignals = new HashMap<>();
@@ -70,6 +73,9 @@ final class ProcessStop {
         for (var member : members) {
             if (member.handlesSigterm()) {
                 hadHandler.add(member.pid());
+                if (ProcessActivity.isListening(member.pid())) {
+                    hadPort.add(member.pid());
+                }
             } else if (members.stream().noneMatch(other -> other.parent() == member.pid())) {
                 cannotSave.add(member.pid());
             }
@@ -105,30 +111,43 @@ final class ProcessStop {
      * @param timeout from then on
      */
     Result complete(long sinceNanos, Duration timeout, Asked asked) throws InterruptedException {
-        List<Long> running = await(sinceNanos, timeout, asked);
+        List<Long> running = await(sinceNanos, timeout, asked, (_, _) -> false);
         return new Result(
                 List.copyOf(late),
                 Platform.isWindows() ? List.of() : ServiceProcesses.names(running),
                 running.isEmpty() ? List.of() : kill());
     }
 
-    /** Like {@link #complete}, but kills nothing, and returns the processes that are left. */
-    List<Long> await(long sinceNanos, Duration timeout, Asked asked) throws InterruptedException {
+    /**
+     * Like {@link #complete} after the kit's remove, but kills nothing, and returns the processes that are left. A server that writes may be
+     * saving, or may never have been asked to stop. So it gets its signal only at the end, and needs another action to save then.
+     */
+    List<Long> awaitSaving(long sinceNanos, Duration timeout) throws InterruptedException {
+        var writes = new RecentWrites(timeout.dividedBy(4));
+        return await(
+                sinceNanos,
+                timeout,
+                Asked.THE_KIT,
+                (running, millisLeft) -> writes.exist(running)
+                        && millisLeft > 0
+                        && running.stream().anyMatch(hadHandler::contains));
+    }
+
+    /** @param isSaving holds back the signal from all processes, because a server may need its tunnel or proxy to save */
+    private List<Long> await(long sinceNanos, Duration timeout, Asked asked, BiPredicate<List<Long>, Long> isSaving)
+            throws InterruptedException {
         long whole = timeout.toMillis();
         long longest = whole - Math.min(RESERVE_MILLIS, whole / 10);
         List<Long> running = processes.all();
-        for (long waited = millisSince(sinceNanos);
-                !running.isEmpty() && waited < longest;
-                waited = millisSince(sinceNanos)) {
-            boolean isLate = waited >= whole / 2 || (waited >= BY_ITSELF_MILLIS && cannotSave.containsAll(running));
+        while (!running.isEmpty()) {
+            long waited = millisSince(sinceNanos);
+            boolean isLate = !isSaving.test(running, longest - waited)
+                    && (waited >= whole / 2 || (waited >= BY_ITSELF_MILLIS && cannotSave.containsAll(running)));
             if (Platform.isWindows() && (isLate || asked == Asked.NOBODY)) { // it has no signal that asks
                 late.addAll(ServiceProcesses.names(isLate ? running : List.of()));
                 return running;
             } else if (isLate || asked == Asked.NOBODY) {
-                // a process that has dropped its handler is shutting down, and the signal would end it at once
-                hadHandler.stream()
-                        .filter(pid -> !ProcessTable.catchesSigterm(pid))
-                        .forEach(order::skip);
+                running.stream().filter(this::isShuttingDown).forEach(order::skip);
                 Phase phase = isLate ? Phase.LATE : hasBegun ? Phase.EARLY : Phase.FIRST;
                 List<Long> due = order.next(ServiceProcesses.describe(running), phase);
                 late.addAll(ServiceProcesses.names(isLate ? due : List.of()));
@@ -138,10 +157,19 @@ final class ProcessStop {
                     due.forEach(pid -> lateSignals.put(pid, Boottime.nanos()));
                 }
             }
+            if (waited >= longest) {
+                break;
+            }
             Thread.sleep(Math.min(Math.clamp(waited / 10, 1, LONGEST_PAUSE_MILLIS), longest - waited));
             running = processes.all();
         }
         return running;
+    }
+
+    /** A process that has dropped its handler or closed its last port has had a signal, and a second one may end it at once. */
+    private boolean isShuttingDown(long pid) {
+        return (hadHandler.contains(pid) && !ProcessTable.catchesSigterm(pid))
+                || (hadPort.contains(pid) && !ProcessActivity.isListening(pid));
     }
 
     private List<String> kill() {

@@ -135,6 +135,7 @@ public final class SupervisedResource {
         hasDrifted = reply.outcome() == Outcome.DRIFTED;
         if (reply.outcome().isInService()) {
             endStop();
+            lookalikes = lookalikes.servingNow();
         }
     }
 }
