@@ -20,7 +20,7 @@ leaves_no_room() { (($(blockdev --getsz "${disks[0]}") - $(blockdev --getsz "$bl
 # Sets disks. Whether a restore would reserve the disk.
 is_reserved_by_default() {
   local patience=5
-  [ -z "${ARK_PARAM_RESERVATION:-}" ] && command -v sg_persist >/dev/null && has_disk_to_itself && read_keys "${disks[0]}" || return 1
+  [ -z "${ARK_PARAM_RESERVATION:-}" ] && can_persist && has_disk_to_itself && read_keys "${disks[0]}" || return 1
   is_ark_key "$holder" && return
   [ -z "${ARK_LAST_OWNER:-}" ] && ! foreign_key >/dev/null && leaves_no_room && can_register_paths "${disks[0]}"
 }

@@ -44,9 +44,12 @@ find_disks() {
   ((${#disks[@]} > 0))
 }
 
+can_persist() { command -v sg_persist >/dev/null || command -v perl >/dev/null; }
+
 # persist DISK --in|--out OPTION...: a change must reach every path. --readonly keeps udev from rereading the partitions.
 persist() {
   local program=(sg_persist --no-inquiry --readonly) status
+  command -v sg_persist >/dev/null || program=(env PERL_BADLANG=0 perl -T -- "$here/persist.pl")
   [ "$2" = --out ] && is_multipath "$1" && program=(mpathpersist)
   for _ in {1..5}; do
     within "$patience" "${program[@]}" "${@:2}" --device="$1"

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The executables of the kit {@code filesystem} in two guests that share an iSCSI disk. node-2 also serves the disk, with tgt. The guests
@@ -185,9 +187,42 @@ class ReservedDiskIT {
 
         one.does("kit remove");
         assertThat(one.does("kit preflight")).isEmpty();
-        assertThat(one.fails("unshare -m sh -c 'mount -t tmpfs none /mnt; cp -a /usr/bin /mnt; rm /mnt/bin/sg_persist;"
-                        + " mount --bind /mnt/bin /usr/bin; kit preflight'"))
-                .startsWith("error: sg_persist is not installed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2"})
+    @Order(5)
+    void aNodeNeedsNoSgPersistToReserveTheDiskOrTakeItOver(String without) throws Exception {
+        var guest = without.equals("1") ? one : two;
+        one.does(BY_DEFAULT);
+        two.does(BY_DEFAULT + "; echo export ARK_LAST_OWNER=node-1 >>/run/parameters");
+        guest.does("mv /usr/bin/sg_persist /");
+        try {
+            takeOverFromPausedOwner();
+
+            one.resume();
+            one.fails(WRITE_LATE);
+
+            assertThat(two.does("kit quickCheck; kit remove")).isEmpty();
+            one.does("kit remove");
+            assertThat(one.fails("kit restore 1")).contains("has a later owner");
+            assertThat(one.does("kit preflight; kit restore 3; kit quickCheck; cat /srv/data/file"))
+                    .isEqualTo("second");
+        } finally {
+            one.resume();
+            guest.does("mv /sg_persist /usr/bin/");
+        }
+    }
+
+    @Test
+    @Order(5)
+    void aStandbyThatCouldTakeNoReservationOverSaysSoBeforeItSeesTheDisk() throws IOException {
+        one.does(BY_DEFAULT);
+
+        assertThat(one.fails(
+                        "unshare -m sh -c 'mount -t tmpfs none /mnt; cp -a /usr/bin /mnt; rm /mnt/bin/sg_persist /mnt/bin/perl;"
+                                + " mount --bind /mnt/bin /usr/bin; kit preflight'"))
+                .startsWith("error: neither perl nor sg_persist is installed");
     }
 
     /** Another service may have, or get, the rest of the disk. */
