@@ -400,6 +400,8 @@ public enum MessageId {
     DEPENDENCY_MISSING(5111, "{} lacks a dependency on {}"),
     DEPENDENCY_MAY_BE_MISSING(5111, "{} may lack a dependency on {}"),
     SHARED_DISK_UNPROTECTED(5112, "the disk of {} has neither a reservation nor fencing before a takeover"),
+    SHARED_DISK_MAY_BE_UNPROTECTED(
+            5112, "the disk of {} may have no reservation, and has no fencing before a takeover"),
 
     // Kits and plugins
     KIT_ADDED(5201, "has a new kit {}, {}"),

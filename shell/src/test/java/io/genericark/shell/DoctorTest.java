@@ -118,7 +118,7 @@ class DoctorTest {
                 .withPriorities(new TreeMap<>(Map.of(FakeCluster.A, 1, FakeCluster.B, 2)))));
         createWeb();
         cluster.submit(new Command.Depend(new Tag("web"), new Tag("data")));
-        var advice = "note: the disk of data has neither a reservation nor fencing";
+        var advice = "note: the disk of data may have no reservation, and has no fencing";
 
         assertThat(ark("doctor").out()).contains(advice, "Next: ark resource set data reservation=true --now");
         assertThat(ark("doctor", "web").err()).contains(advice);

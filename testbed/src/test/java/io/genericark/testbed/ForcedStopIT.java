@@ -76,6 +76,28 @@ class ForcedStopIT {
         }
     }
 
+    /** The file stands for a container, which the failing remove leaves running. */
+    @Test
+    void aNodeThatReturnsReportsWhatItsForcedStopHasMissed() throws Exception {
+        kit("mixed", "", "sleep 3600 &", "exit 1; ");
+        var mixed = new Tag("mixed");
+        try (var cluster = cluster()) {
+            startOnA(cluster, List.of(mixed));
+            var failed = directory.resolve("failed.node-a");
+            var container = directory.resolve("mixed.node-a");
+
+            cluster.node(A).kill();
+            cluster.awaitInService(mixed, B, List.of(B));
+            Files.delete(container); // on one machine, a check must first show that it does not see the new owner
+            var before = Files.size(failed);
+            cluster.node(A).start();
+            eventually().until(() -> Files.size(failed) > before);
+            Files.createFile(container);
+
+            awaitAnswer(cluster.node(B), "status mixed", "mixed may still run on its former owner node-a");
+        }
+    }
+
     @Test
     void aFormerOwnerReportsTheCopyOfARestartByHand() throws Exception {
         kit("worker", "", "", "");

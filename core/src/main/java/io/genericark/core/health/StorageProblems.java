@@ -97,14 +97,25 @@ public final class StorageProblems {
     private static Problem unprotected(ClusterState state, Resource resource) {
         var tag = resource.tag();
         var fence = Remedies.decide("ark cluster set fencing KIT --mode before");
+        var canReserve = KitTraits.has(state, resource, KitTrait.RESERVATION);
+        // Without the parameter, the first start decides, and only the disk records that.
+        var isLeftToTheDisk = canReserve
+                && resource.priorities().keySet().stream()
+                        .noneMatch(node ->
+                                "false".equals(resource.parametersOn(node).get("reservation")));
         return new Problem(
                 Kind.STATE,
                 "shared disk " + tag,
                 Severity.INFO,
                 tag.value(),
-                Message.of(MessageId.SHARED_DISK_UNPROTECTED, tag),
-                Message.of("a node that is paused or cannot unmount it may write while the next owner does"),
-                KitTraits.has(state, resource, KitTrait.RESERVATION)
+                Message.of(
+                        isLeftToTheDisk ? MessageId.SHARED_DISK_MAY_BE_UNPROTECTED : MessageId.SHARED_DISK_UNPROTECTED,
+                        tag),
+                isLeftToTheDisk
+                        ? Message.of(
+                                "unless its first start could reserve it, a node that is paused may write while the next owner does")
+                        : Message.of("a node that is paused or cannot unmount it may write while the next owner does"),
+                canReserve
                         ? Advice.choice(
                                 "{}, or {}", Remedies.decide("ark resource set {} reservation=true --now", tag), fence)
                         : Advice.of(fence));

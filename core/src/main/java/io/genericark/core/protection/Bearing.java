@@ -421,6 +421,7 @@ enum Bearing {
                     DEPENDENCY_MISSING,
                     DEPENDENCY_MAY_BE_MISSING,
                     SHARED_DISK_UNPROTECTED,
+                    SHARED_DISK_MAY_BE_UNPROTECTED,
                     KIT_PUSHED,
                     KIT_WITHDRAWN,
                     PUSHED_KIT_NOT_WRITTEN,

@@ -145,6 +145,17 @@ class StorageProblemsTest {
     }
 
     @Test
+    void aDiskThatMayBeReservedByDefaultIsNotCalledUnreserved() {
+        create("declined", "filesystem", "device=/dev/sdc directory=/a reservation=false");
+
+        assertThat(StorageProblems.unprotectedDisks(state))
+                .extracting(problem -> problem.what().text())
+                .containsExactly(
+                        "the disk of declined has neither a reservation nor fencing before a takeover",
+                        "the disk of outer may have no reservation, and has no fencing before a takeover");
+    }
+
+    @Test
     void aVendorsKitGetsTheChecksOfWhatItDeclares() {
         create("shared", "acme-fs", "device=/dev/sdc directory=/srv/shop");
         create("reservable", "acme-scsi.py", "device=/dev/sdd directory=/srv/mail");

@@ -1,5 +1,6 @@
 package io.genericark.node.execution;
 
+import io.genericark.api.ActionTimeouts;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.rules.candidates.KitCompatibility;
@@ -9,6 +10,7 @@ import io.genericark.core.state.NodeRole;
 import io.genericark.guard.Guard;
 import io.genericark.kitclient.KitHostLaunch;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.node.common.NodeContext;
 import io.genericark.node.common.NodeSettings;
 import io.genericark.node.common.TimingInForce;
@@ -56,7 +58,16 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
 
     private static void watchStops(NodeContext node, KitHosts kitHosts) {
         var unconfirmed = new UnconfirmedRemoves(kitHosts::probe);
-        var former = new FormerOwnerChecks(kitHosts::probe, machines(node.settings()));
+        var former = new FormerOwnerChecks(
+                new UnremovedResources(node.settings().runDir()),
+                resource -> kitHosts.inspect(
+                        resource.tag().value(),
+                        resource.id(),
+                        resource.kit(),
+                        KitAction.QUICK_CHECK,
+                        resource.parametersOn(node.self()),
+                        ActionTimeouts.DEFAULT.quickCheck().toMillis()),
+                machines(node.settings()));
         var slow = new SlowStops();
         kitHosts.onAnswer((order, answer) -> unconfirmed.finished(order, answer, Boottime.nanos()));
         kitHosts.onAnswer((order, answer) -> former.finished(order, answer, Boottime.nanos()));

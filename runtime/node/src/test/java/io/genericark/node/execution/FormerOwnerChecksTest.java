@@ -12,20 +12,28 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.node.ActionOrder;
+import io.genericark.core.placement.LastOwner;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.node.execution.FormerOwnerChecks.Machines;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The resource {@code shop} has failed its check on node a, and is in service on node b. */
 class FormerOwnerChecksTest {
@@ -35,6 +43,9 @@ class FormerOwnerChecksTest {
     private static final Tag VIP = new Tag("vip");
     private static final long EVERY = FormerOwnerChecks.CHECK_EVERY.toNanos();
     private static final long LATER = FormerOwnerChecks.WATCH_FOR.toNanos() + EVERY;
+
+    @TempDir
+    Path runDir;
 
     private ClusterState state = ClusterState.EMPTY;
     private Outcome onA = Outcome.FAILED;
@@ -55,10 +66,16 @@ class FormerOwnerChecksTest {
             apply(new Command.Report(B, 1, state.placementOf(SHOP).epoch(), tag, ResourceState.ISP, ""));
             assertThat(state.statusOf(tag, B).state()).isEqualTo(ResourceState.ISP);
         }
-        var checks = new FormerOwnerChecks(_ -> CompletableFuture.completedFuture(answer(onA)), machines);
+        var checks = started(machines);
         checks.finished(order(Action.QUICK_CHECK), answer(Outcome.FAILED), 0);
         checks.finished(order(Action.REMOVE), answer(Outcome.OK), 0);
         return checks;
+    }
+
+    /** Those of a new node process. */
+    private FormerOwnerChecks started(Machines machines) {
+        return new FormerOwnerChecks(
+                new UnremovedResources(runDir), _ -> CompletableFuture.completedFuture(answer(onA)), machines);
     }
 
     private void apply(Command command) {
@@ -92,8 +109,23 @@ class FormerOwnerChecksTest {
         assertThat(problems(checks, Outcome.HEALTHY, LATER)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"QUICK_CHECK, 1", "REMOVE, 0"})
+    void theNextProcessOfANodeLooksForADaemonThatItHasNotRemoved(Action last, int errors) {
+        var killed = afterFailover(Machines.SEVERAL, SHOP);
+        killed.finished(order(Action.RESTORE), answer(Outcome.OK), 0);
+        killed.finished(order(last), answer(Outcome.OK), 0);
+        var owner = Objects.requireNonNull(state.lastOwners().get(SHOP));
+        var daemon = KitActions.tracking(answer(Outcome.OK)).withType(Tracking.Type.DAEMON);
+        state = state.withLastOwners(
+                new TreeMap<>(Map.of(SHOP, new LastOwner(B, owner.ending(), owner.endedMillis(), daemon))));
+
+        assertThat(problems(started(Machines.SEVERAL), Outcome.HEALTHY, 1))
+                .isEqualTo(Collections.nCopies(errors, Severity.ERROR));
+    }
+
     @Test
-    void soDoesACheckOfAPortThatAllNodesShare() {
+    void aCheckOfAPortThatAllNodesShareLeavesOnlyANote() {
         assertThat(problems(afterFailover(Machines.ONE, SHOP), Outcome.HEALTHY, EVERY))
                 .containsExactly(Severity.INFO);
     }
