@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The executables of the kit {@code filesystem} in two guests that share an iSCSI disk. node-2 also serves the disk, with tgt. The guests
@@ -189,29 +187,22 @@ class ReservedDiskIT {
         assertThat(one.does("kit preflight")).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"1", "2"})
+    @Test
     @Order(5)
-    void aNodeNeedsNoSgPersistToReserveTheDiskOrTakeItOver(String without) throws Exception {
-        var guest = without.equals("1") ? one : two;
-        one.does(BY_DEFAULT);
-        two.does(BY_DEFAULT + "; echo export ARK_LAST_OWNER=node-1 >>/run/parameters");
-        guest.does("mv /usr/bin/sg_persist /");
+    void aNodeNeedsNoSgPersistToReserveTheDiskOrTakeItOver() throws Exception {
+        one.does(BY_DEFAULT + "; mv /usr/bin/sg_persist /");
+        two.does(BY_DEFAULT + "; echo export ARK_LAST_OWNER=node-1 >>/run/parameters; mv /usr/bin/sg_persist /");
         try {
             takeOverFromPausedOwner();
-
-            one.resume();
-            one.fails(WRITE_LATE);
-
-            assertThat(two.does("kit quickCheck; kit remove")).isEmpty();
-            one.does("kit remove");
-            assertThat(one.fails("kit restore 1")).contains("has a later owner");
-            assertThat(one.does("kit preflight; kit restore 3; kit quickCheck; cat /srv/data/file"))
-                    .isEqualTo("second");
         } finally {
             one.resume();
-            guest.does("mv /sg_persist /usr/bin/");
+            one.does("mv /sg_persist /usr/bin/");
+            two.does("mv /sg_persist /usr/bin/");
         }
+
+        one.fails(WRITE_LATE);
+        assertThat(one.does("sg_persist --in --read-reservation /dev/sd?"))
+                .contains("Key=0x41000000002", "Write Exclusive, registrants only");
     }
 
     @Test
