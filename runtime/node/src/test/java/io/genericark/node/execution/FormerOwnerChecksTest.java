@@ -113,7 +113,7 @@ class FormerOwnerChecksTest {
     @CsvSource({"QUICK_CHECK, 1", "REMOVE, 0"})
     void theNextProcessOfANodeLooksForADaemonThatItHasNotRemoved(Action last, int errors) {
         var killed = afterFailover(Machines.SEVERAL, SHOP);
-        killed.finished(order(Action.RESTORE), answer(Outcome.OK), 0);
+        killed.finished(order(Action.QUICK_CHECK), answer(Outcome.HEALTHY), 0); // it runs on node a again
         killed.finished(order(last), answer(Outcome.OK), 0);
         var owner = Objects.requireNonNull(state.lastOwners().get(SHOP));
         var daemon = KitActions.tracking(answer(Outcome.OK)).withType(Tracking.Type.DAEMON);
