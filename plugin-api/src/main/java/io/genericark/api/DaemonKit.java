@@ -62,7 +62,7 @@ public interface DaemonKit extends RecoveryKit {
     @Override
     default void remove(KitContext ctx) throws KitException {}
 
-    /** Override this to send the service a request. Without it, the service is healthy while it has a process. */
+    /** Override this to send the service a request. Without it, the service is healthy while its main process runs. */
     @Override
     default Health quickCheck(KitContext ctx) throws KitException {
         return Health.healthy();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +25,9 @@ import java.util.stream.Stream;
 public final class ProcessTable {
 
     private static final Path PROC = Path.of("/proc");
-    private static final long STOP_SIGNALS = (1L << (2 - 1)) | (1L << (3 - 1)) | (1L << (15 - 1));
+    private static final long STOP_SIGNALS = LongStream.of(1, 2, 3, 10, 12, 15, 28)
+            .map(signal -> 1L << (signal - 1))
+            .sum();
 
     private ProcessTable() {}
 
@@ -126,7 +129,7 @@ public final class ProcessTable {
         }
     }
 
-    /** Whether a process was sent SIGINT, SIGQUIT or SIGTERM and has not taken it, as a frozen one cannot. False where that is not known. */
+    /** Whether a process was sent a signal that may ask it to stop, and has not taken it, as a frozen one cannot. False where that is not known. */
     public static boolean holdsStopSignal(long pid) {
         try {
             return !Platform.isWindows()

@@ -10,6 +10,7 @@
  *   <li>{@link io.genericark.process.ProcessExits}: waits for processes that are not our children.
  *   <li>{@link io.genericark.process.ResidentMemory}: keeps node and guard from being paged out.
  *   <li>{@link io.genericark.process.ProcessTable}: all running processes, for kits that look for one.
+ *   <li>{@link io.genericark.process.ProcessWork}: how much processes have written and computed.
  *   <li>{@link io.genericark.process.OwnEnvironment}: variables that programs we start must not get.
  *   <li>{@link io.genericark.process.ClassArchives}: class-data archives that let our JVMs start faster.
  *   <li>{@link io.genericark.process.ClassPath}: the jars that a node passes on to its children.

@@ -251,7 +251,7 @@ class DeclaredKitsTest {
     }
 
     @Test
-    void aCrashFailsEvenACheckThatPassesAndARecoverStartsTheDaemonAgain() {
+    void aCrashFailsEvenACheckThatPassesAndThatCheckDoesNotHoldUpTheRestart() {
         daemon("./server crashes &", "echo out of memory >&2; touch up; sleep 601");
         succeed(RESTORE);
         crash();
@@ -260,48 +260,38 @@ class DeclaredKitsTest {
         assertThat(checked.outcome()).isEqualTo(Outcome.FAILED);
         assertThat(checked.reason()).isEqualTo("no process of it is left; it printed last: out of memory");
 
-        succeed(RECOVER);
+        assertThat(run(RECOVER).outcome()).isEqualTo(Outcome.UNSUPPORTED);
+        assertThat(seen(succeed(REMOVE)).processes()).isEqualTo(Observation.Processes.SEEN);
+        succeed(RESTORE);
         succeed(QUICK_CHECK);
     }
 
     @Test
-    void aRecoverLetsAFrozenDaemonSaveAndReplacesIt() throws IOException {
+    void aStopLetsAFrozenDaemonSave() throws IOException {
         daemon("./server &", SERVER);
         succeed(RESTORE);
-        long frozen = pid();
-        Signals.process(frozen, Signals.Signal.STOP);
+        Signals.process(pid(), Signals.Signal.STOP);
 
-        succeed(RECOVER);
+        succeed(REMOVE);
 
         assertThat(file("saved")).exists();
-        assertThat(pid()).isNotEqualTo(frozen);
     }
 
-    @Test
-    void aStopAfterARecoverThatHasTimedOutSendsNoSecondSignal() {
-        daemon("./server &", "trap 'echo TERM >>signals' TERM; touch up; while :; do sleep 0.1; done");
+    @ParameterizedTest
+    @CsvSource({"sleep 600 &, OK", "true, BROKEN"})
+    void itsOwnRecoverMustLeaveAProcessAndDoesNotWaitForTheCheck(String recover, Outcome outcome) {
+        daemon("./server &", SERVER);
+        files.executable(draft(), "recover", "rm -f up; " + recover)
+                .executable(draft(), "quickCheck", "touch checked; test -e up");
         succeed(RESTORE);
+        crash();
+        assertThat(file("checked").toFile().delete()).isTrue();
 
-        var recovered = host.run(kit, RECOVER, kit, "", FIRST_START, 2_000);
-        removeWithin(3_000);
+        assertThat(run(RECOVER).outcome()).isEqualTo(outcome);
 
-        assertThat(recovered.outcome()).isEqualTo(Outcome.TIMED_OUT);
-        assertThat(file("signals")).hasContent("TERM");
-        assertThat(host.processesOf(kit)).isEmpty();
-    }
-
-    @Test
-    void aDaemonForWhoseEndARecoverHasWaitedIsNotWaitedForAgain() {
-        daemon("./server &", "trap : TERM; touch up; while :; do sleep 0.1; done");
-        succeed(RESTORE);
-        var facts = HostUnderTest.facts(
-                FIRST_START.ownership(), new ActionTimeouts(MINUTE, MINUTE, Duration.ofMillis(500), MINUTE));
-        host.run(kit, RECOVER, kit, "", facts, 8_000);
-
-        var removed = host.run(kit, REMOVE, kit, "", facts, 8_000);
-
-        assertThat(removed.outcome()).as(removed.reason()).isEqualTo(Outcome.OK);
-        assertThat(removed.warning()).contains("recover had already waited").doesNotContain("did not end within");
+        assertThat(Files.exists(file("checked")))
+                .as("only to explain a failure")
+                .isEqualTo(outcome != Outcome.OK);
     }
 
     @Test
@@ -380,8 +370,8 @@ class DeclaredKitsTest {
         succeed(RESTORE);
         List<Long> first = host.processesOf(kit);
 
-        succeed(RECOVER);
-        assertThat(host.processesOf(kit)).hasSize(1).doesNotContainAnyElementsOf(first);
+        assertThat(run(RECOVER).outcome()).isEqualTo(Outcome.UNSUPPORTED);
+        assertThat(host.processesOf(kit)).hasSize(1).isEqualTo(first);
         assertThat(succeed(REMOVE).warning()).isEmpty();
 
         assertThat(first).allMatch(pid -> ProcessTable.read(pid).isEmpty());
@@ -430,9 +420,11 @@ class DeclaredKitsTest {
         assertThat(run(QUICK_CHECK).outcome()).isEqualTo(Outcome.FAILED);
 
         var restored = host.run(kit, RECOVER, kit, "", facts(Optional.of("node-a")));
+        var removed = succeed(REMOVE);
         byHand.destroyForcibly();
 
-        assertThat(restored.outcome()).isEqualTo(Outcome.BROKEN);
+        assertThat(restored.outcome()).isEqualTo(hasOwnRecover ? Outcome.BROKEN : Outcome.UNSUPPORTED);
+        assertThat(seen(removed).processes()).as("so the core asks the check").isEqualTo(Observation.Processes.NONE);
         assertThat(Files.readAllLines(file("starts"))).hasSize(1);
     }
 

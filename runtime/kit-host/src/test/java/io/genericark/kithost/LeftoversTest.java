@@ -8,11 +8,9 @@ import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Ownership;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
-import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.MarkedProcesses;
@@ -47,8 +45,6 @@ class LeftoversTest {
             Optional.empty(),
             Optional.empty());
     private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final ClusterFacts WITH_QUICK_CHECKS =
-            HostUnderTest.facts(OWNED.ownership(), new ActionTimeouts(MINUTE, MINUTE, Duration.ofMillis(500), MINUTE));
 
     @TempDir
     Path directory;
@@ -276,29 +272,6 @@ class LeftoversTest {
         assertThat(host.run("shop", REMOVE, "web", "", OWNED, 8_000).outcome()).isEqualTo(Outcome.OK);
 
         assertThat(directory.resolve("signals")).hasContent("TERM");
-    }
-
-    /** The first recover waits for a frozen server that it has asked to stop. The second one waits for something else. */
-    @ParameterizedTest
-    @CsvSource({"kill -STOP $(cat pid); sleep 0.3; kill $(cat pid), true", "true, false"})
-    void onlyAServerThatARecoverHasAskedToStopIsKilledEarlyAndTheRemoveGoesOn(String first, boolean isKilled) {
-        new ScriptFiles(directory)
-                .executable("shop", "recover", first + "; sleep 600")
-                .executable("shop", "server", SAVING.formatted(""))
-                .executable("shop", "restore", "./server & echo $! > pid; until [ -e up ]; do sleep 0.05; done")
-                .executable("shop", "remove", """
-                        kill $(cat pid)
-                        while grep -qs server /proc/$(cat pid)/cmdline; do sleep 0.1; done
-                        sleep 1; touch copied""");
-        host.run("shop", RESTORE, "web", "", WITH_QUICK_CHECKS);
-        host.run("shop", KitAction.RECOVER, "web", "", WITH_QUICK_CHECKS, 12_000);
-
-        var removed = host.run("shop", REMOVE, "web", "", WITH_QUICK_CHECKS, 12_000);
-
-        assertThat(removed.outcome()).as(removed.reason()).isEqualTo(Outcome.OK);
-        assertThat(directory.resolve("scripts/shop/copied")).exists();
-        assertThat(removed.warning().contains("SIGKILL")).as(removed.warning()).isEqualTo(isKilled);
-        assertThat(Files.exists(directory.resolve("scripts/shop/saved"))).isNotEqualTo(isKilled);
     }
 
     @Test

@@ -81,7 +81,9 @@ class SampleKitsTest {
 
         host.processesOf(tag).forEach(pid -> Signals.process(pid, Signals.Signal.KILL));
         assertThat(run(kit, QUICK_CHECK, tag, parameters).outcome()).isEqualTo(Outcome.FAILED);
-        assertThat(run(kit, RECOVER, tag, parameters).outcome()).isEqualTo(Outcome.OK);
+        assertThat(run(kit, RECOVER, tag, parameters).outcome()).isEqualTo(Outcome.UNSUPPORTED);
+        assertThat(run(kit, REMOVE, tag, parameters).outcome()).isEqualTo(Outcome.OK);
+        assertThat(run(kit, RESTORE, tag, parameters).outcome()).isEqualTo(Outcome.OK);
         assertThat(run(kit, QUICK_CHECK, tag, parameters).outcome()).isEqualTo(Outcome.HEALTHY);
 
         assertThat(run(kit, REMOVE, tag, parameters).outcome()).isEqualTo(Outcome.OK);

@@ -44,7 +44,7 @@ class SingleExecutableTest {
     private static final String DAEMON = """
             #!/bin/sh
             case "$1" in
-              start | restart) sleep 600 & echo $! >"DIR/$ARK_TAG" ;;
+              start | restart) sleep 600 & echo $! >"DIR/$ARK_TAG"; until grep -q sleep /proc/$!/comm; do :; done ;;
               stop) kill "$(cat "DIR/$ARK_TAG")" ;;
               status) echo "$HOME $USER $LOGNAME" >"DIR/account" ;;
             esac
@@ -183,15 +183,12 @@ class SingleExecutableTest {
     }
 
     @Test
-    void aProcessThatARecoveryLeavesStoppedIsReportedUntilItIsGone() throws Exception {
+    void aRecoveryThatLeavesAFrozenProcessNextToItsNewOneIsReported() throws Exception {
         succeeds("daemon", RESTORE);
         long frozen = freeze("daemon");
 
-        assertThat(succeeds("daemon", RECOVER).warning()).contains("sleep (" + frozen + ")", "kill -KILL " + frozen);
-        assertThat(run("daemon", QUICK_CHECK).warning()).contains("sleep (" + frozen + ")");
-
-        kill("daemon", frozen);
-        assertThat(run("daemon", QUICK_CHECK).warning()).isEmpty();
+        assertThat(succeeds("daemon", RECOVER).warning()).contains("second copy next to sleep (" + frozen + ")");
+        assertThat(ProcessStat.isStopped(frozen)).isFalse();
     }
 
     /** The variables that this test has are passed on, and the others are filled in. */

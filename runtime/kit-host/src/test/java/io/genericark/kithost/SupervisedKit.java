@@ -13,9 +13,10 @@ import io.genericark.kitclient.protocol.Python;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Set;
 
-/** A shipped daemon together with what a real kit-host does for it. Without that, it has no stop, no restart and no wait for its check. */
+/** A shipped daemon together with what a real kit-host and the core do for it. Without that, it has no stop, no restart and no wait for its check. */
 public final class SupervisedKit implements RecoveryKit, AutoCloseable {
     private static final Duration LONGEST = Duration.ofMinutes(2);
 
@@ -35,7 +36,9 @@ public final class SupervisedKit implements RecoveryKit, AutoCloseable {
 
     @Override
     public Set<Ability> abilities() {
-        return kit.abilities();
+        var abilities = EnumSet.of(Ability.RECOVER);
+        abilities.addAll(kit.abilities());
+        return abilities;
     }
 
     @Override
@@ -45,7 +48,9 @@ public final class SupervisedKit implements RecoveryKit, AutoCloseable {
 
     @Override
     public void recover(KitContext ctx) throws KitException {
-        change(KitAction.RECOVER, ctx);
+        ctx.gate().check();
+        remove(ctx);
+        restore(ctx);
     }
 
     @Override

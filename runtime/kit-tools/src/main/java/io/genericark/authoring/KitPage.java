@@ -50,8 +50,8 @@ public final class KitPage {
                 "recover",
                 said.timeouts().recover(),
                 can(kit, Ability.RECOVER)
-                        ? summary(kit, KitAction.RECOVER)
-                        : "missing: a failure leads straight to failover");
+                        ? KitAction.RECOVER.summary()
+                        : "left to ark, which stops the service and starts it again");
         if (said.timeouts().release().isPositive()) {
             action(page, "release", said.timeouts().release(), "what the guard runs when the node loses its lease");
         }
@@ -87,11 +87,9 @@ public final class KitPage {
         } else if (!can(kit, Ability.DAEMON)) {
             return "not needed";
         }
-        return switch (action) {
-            case REMOVE -> "left to ark, which signals the processes and waits for their end";
-            case RECOVER -> "left to ark, which stops the service and starts it again";
-            default -> "left to ark, which checks only that a process is left";
-        };
+        return action == KitAction.REMOVE
+                ? "left to ark, which signals the processes and waits for their end"
+                : "left to ark, which checks only that a process is left";
     }
 
     private static boolean can(KitInfo kit, Ability ability) {

@@ -5,6 +5,7 @@ import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.RefusedFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -106,14 +107,21 @@ public final class TrialRun implements AutoCloseable {
         return switch (action) {
             case RESTORE, DEEP_CHECK, PREPARE_MOVE -> timeouts.restore();
             case REMOVE -> timeouts.remove();
-            case RECOVER -> timeouts.recover();
+            case RECOVER -> kit().leftToArk().contains(action) ? timeouts.restore() : timeouts.recover();
             default -> timeouts.quickCheck();
         };
     }
 
-    /** Runs an action. The gate is closed unless its purpose is to change something: a quickCheck repairs nothing. */
+    /**
+     * Runs an action. The gate is closed unless its purpose is to change something: a quickCheck repairs nothing. A recover that the kit leaves
+     * to ark is a remove and a restore.
+     */
     public FromHost.Finished run(Target target, KitAction action, Duration timeout)
             throws TrialHost.Lost, InterruptedException {
+        if (action == KitAction.RECOVER && kit().leftToArk().contains(action)) {
+            var removed = run(target, KitAction.REMOVE, timeout(KitAction.REMOVE));
+            return removed.outcome() == Outcome.OK ? run(target, KitAction.RESTORE, timeout) : removed;
+        }
         return host.run(new ActionRequest(
                         ++actions,
                         target.tag(),

@@ -21,7 +21,7 @@ class KitPageTest {
     void theActionsThatADaemonLeavesToArkAreNotCalledItsOwn() {
         var kit = new KitInfo(
                 new KitDescriptor("web", "1", "", List.of(), ActionTimeouts.DEFAULT),
-                new TreeSet<>(List.of(Ability.DAEMON, Ability.QUICK_CHECK, Ability.RECOVER)),
+                new TreeSet<>(List.of(Ability.DAEMON, Ability.QUICK_CHECK)),
                 "web.js",
                 "",
                 List.of(),
@@ -87,7 +87,7 @@ class KitPageTest {
                 | `restore` | 30 s | puts the resource in service |
                 | `remove` | 10 s | takes the resource out of service |
                 | `quickCheck` | 1500 ms | checks that it is in service |
-                | `recover` | 30 s | missing: a failure leads straight to failover |
+                | `recover` | 30 s | left to ark, which stops the service and starts it again |
 
                 Needs from the runtime: exec, network.
 

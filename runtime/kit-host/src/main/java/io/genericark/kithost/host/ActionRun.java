@@ -18,9 +18,7 @@ import io.genericark.kithost.child.JarProcesses;
 import io.genericark.kithost.supervision.Declaration;
 import io.genericark.kithost.supervision.KitCalls;
 import io.genericark.kithost.supervision.Reply;
-import io.genericark.kithost.supervision.ServiceProcesses;
 import io.genericark.kithost.supervision.Supervision;
-import io.genericark.process.ProcessTable;
 import io.genericark.process.Uninterruptibly;
 import java.io.IOException;
 import java.time.Duration;
@@ -93,12 +91,7 @@ final class ActionRun {
             resources.beforeChange(request);
         }
 
-        KitCall.Answer answer = context.stopCause().isEmpty()
-                ? resources.hung().during(context, () -> observed(catalogue))
-                : whenThrown(null);
-        if (answer.outcome() == Outcome.OK || answer.outcome() == Outcome.HEALTHY) {
-            resources.stoppedProcesses().warnAfter(context);
-        }
+        KitCall.Answer answer = context.stopCause().isEmpty() ? observed(catalogue) : whenThrown(null);
         // the standby of a replicated resource may run although its restore has not started
         boolean nothingRuns = answer.outcome().hasLeftNothing()
                 && context.hasParameters()
@@ -137,8 +130,6 @@ final class ActionRun {
         if (!Supervision.covers(request)) {
             return call(catalogue);
         }
-        var processes = ServiceProcesses.of(request.tag());
-        List<Long> before = request.action() == KitAction.RECOVER ? processes.main() : List.of();
         KitCall.Answer answer = call(catalogue);
         Thread.interrupted(); // the kit is done, and an interrupted thread cannot read files
         Supervision last = supervision;
@@ -150,14 +141,6 @@ final class ActionRun {
             result = last.finish(reply(answer));
         } catch (InterruptedException e) {
             return whenThrown(e);
-        }
-        if (answer.outcome() == Outcome.TIMED_OUT
-                && !before.isEmpty()
-                && processes.main().containsAll(before)
-                && (last.hasWaitedForTheEnd() || processes.all().stream().anyMatch(ProcessTable::holdsStopSignal))) {
-            resources.hung().note(request.tag(), processes.all(), context.elapsed());
-        } else if (answer.outcome().isInService()) {
-            resources.hung().forget(request.tag());
         }
         if (context.isStart()
                 ? !result.reply().outcome().hasLeftNothing()
@@ -224,6 +207,9 @@ final class ActionRun {
             return prepareAndAct(kit);
         }
         try {
+            if (supervision != null) {
+                supervision.endWatch();
+            }
             Supervision chosen = resources.supervision(request, Declaration.of(kit));
             supervision = chosen;
             supervised = kit;

@@ -9,6 +9,7 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.IgnoredScript;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -244,7 +246,7 @@ public final class Catalogue {
                 usable.put(name, only.kit());
                 infos.add(new KitInfo(
                         only.kit().descriptor(),
-                        new TreeSet<>(only.kit().abilities()),
+                        abilities(only.kit()),
                         only.source(),
                         inUse.map(KeptKit::hash).orElse(only.hash()),
                         needs(only.kit()),
@@ -271,6 +273,15 @@ public final class Catalogue {
         Set<String> names = new TreeSet<>(found.keySet());
         refused.forEach(file -> names.add(file.kit()));
         return names;
+    }
+
+    /** A daemon in Java inherits the ability to recover, even without the method. */
+    private static SortedSet<Ability> abilities(RecoveryKit kit) {
+        var abilities = new TreeSet<>(kit.abilities());
+        if (Declaration.of(kit).leftToArk().contains(KitAction.RECOVER)) {
+            abilities.remove(Ability.RECOVER);
+        }
+        return abilities;
     }
 
     private static List<String> needs(RecoveryKit kit) {

@@ -25,8 +25,6 @@ final class TrackedResources {
 
     private final HostSettings settings;
     private final Catalogue catalogue;
-    private final StoppedProcesses stoppedProcesses = new StoppedProcesses();
-    private final HungProcesses hung = new HungProcesses();
 
     private final Map<String, SupervisedResource> supervised = new ConcurrentHashMap<>();
     private final Set<String> stopping = ConcurrentHashMap.newKeySet();
@@ -35,14 +33,6 @@ final class TrackedResources {
     TrackedResources(HostSettings settings, Catalogue catalogue) {
         this.settings = settings;
         this.catalogue = catalogue;
-    }
-
-    StoppedProcesses stoppedProcesses() {
-        return stoppedProcesses;
-    }
-
-    HungProcesses hung() {
-        return hung;
     }
 
     /** The supervision of one action by one version of a kit. */

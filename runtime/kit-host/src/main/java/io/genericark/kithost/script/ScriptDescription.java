@@ -186,7 +186,7 @@ final class ScriptDescription {
             abilities.addAll(
                     switch (serviceType(config)) {
                         case UNDECLARED -> Set.<Ability>of();
-                        case DAEMON -> Set.of(Ability.DAEMON, Ability.QUICK_CHECK, Ability.RECOVER); // ark has its own
+                        case DAEMON -> Set.of(Ability.DAEMON, Ability.QUICK_CHECK); // ark checks its processes
                         case MANAGED -> Set.of(Ability.MANAGED);
                         case EXTERNAL -> Set.of(Ability.EXTERNAL);
                     });

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
  * <pre>
  * restore      nothing if the service is healthy; otherwise stop what runs, call restore unless another copy passes the
  *              check, and wait for the check
- * recover      the kit's own; otherwise stop and restore. Then wait for the check
+ * recover      only the kit's own, which must leave a process. The core repeats the check, and restarts a daemon without one
  * remove       the kit's own, for half of the time; then the signal, and in the end SIGKILL
- * quickCheck   failed if no process is left; otherwise the kit's own
+ * quickCheck   failed if no process is left; otherwise the kit's own. Without one, failed if the main process has crashed
  * </pre>
  *
  * The wait only saves the kit a loop. The core's check that follows decides whether the start has succeeded.
@@ -57,18 +57,14 @@ final class DaemonSupervision extends Supervision {
     Reply start(KitCalls calls) throws KitException, InterruptedException {
         HostContext ctx = calls.context();
         ctx.gate().check();
-        boolean isRecover = calls.request().action() == KitAction.RECOVER;
-        if (isRecover && declaration.has(KitAction.RECOVER)) {
-            resource.output().adopt(resource.processes(), resource.work());
-            Reply free = resource.hasVanished() ? awaitNoOtherCopy(calls) : Reply.OK;
-            return free.isOk() ? launch(calls, KitAction.RECOVER) : free;
-        } else if (isRecover && resource.hasDrifted()) {
-            return Reply.of(Outcome.UNSUPPORTED, "kit " + calls.request().kit() + " has no recover");
+        if (calls.request().action() == KitAction.RECOVER) {
+            return recover(calls);
         }
         boolean runs = resource.processes().exist();
-        if (!isRecover && runs && ask(calls).outcome().isInService()) {
+        if (runs && !hasLostMain() && ask(calls).outcome().isInService()) {
             return Reply.OK;
-        } else if (runs || isRecover) {
+        } else if (runs) {
+            var _ = resource.wake();
             Reply stopped = stopWithin(calls, calls.timeouts().remove());
             if (resource.processes().exist()) {
                 return stopped.with(Outcome.BROKEN, stopped.reason());
@@ -82,17 +78,27 @@ final class DaemonSupervision extends Supervision {
         return free.isOk() ? launch(calls, KitAction.RESTORE) : free;
     }
 
+    private Reply recover(KitCalls calls) throws KitException, InterruptedException {
+        if (!declaration.has(KitAction.RECOVER)) {
+            return Reply.of(Outcome.UNSUPPORTED, "kit " + calls.request().kit() + " has no recover");
+        }
+        resource.output().adopt(resource.processes(), resource.work());
+        Reply free = resource.hasVanished() ? awaitNoOtherCopy(calls) : Reply.OK;
+        return free.isOk() ? launch(calls, KitAction.RECOVER) : free;
+    }
+
     /**
      * Keeps ark from starting a daemon next to one that was started by hand: before its first start, or after its processes have vanished
      * while another looks like them. A check that notices a crash late then gets the time of a stop. A new owner does not ask,
      * because its check may still see the last one, as through a file on a shared disk.
      */
-    private Reply awaitNoOtherCopy(KitCalls calls) throws KitException, InterruptedException {
+    private Reply awaitNoOtherCopy(KitCalls calls) throws InterruptedException {
         ActionRequest request = calls.request();
         boolean hasVanished = resource.hasVanished();
         boolean mayHaveCopy = hasVanished
                 ? resource.lookalikes().mayExist()
-                : calls.context().ownership().lastOwner().isEmpty();
+                : calls.context().ownership().lastOwner().isEmpty()
+                        && resource.lookalikes().commands().isEmpty();
         if (!mayHaveCopy
                 || !request.isObserved()
                 || !declaration.has(KitAction.QUICK_CHECK)
@@ -118,49 +124,77 @@ final class DaemonSupervision extends Supervision {
             }
             Thread.sleep(LONGEST_PAUSE_MILLIS);
         }
-        calls.context().gate().check();
         return Reply.OK;
     }
 
-    private Reply launch(KitCalls calls, KitAction action) throws InterruptedException {
+    private Reply launch(KitCalls calls, KitAction action) throws KitException, InterruptedException {
         HostContext ctx = calls.context();
+        ctx.gate().check();
         resource.setVanished(false);
+        if (action == KitAction.RESTORE) {
+            resource.family().forget();
+        }
         resource.output().begin(ctx.masking());
         try {
             Reply reply = calls.call(action);
-            if (reply.outcome() == Outcome.TIMED_OUT && action == KitAction.RESTORE) {
-                return reply.with(
-                        Outcome.TIMED_OUT,
-                        reply.reason() + ". Next: if restore runs the daemon in the foreground, make it return: end the"
-                                + " daemon's line with &, or use ctx.spawn");
+            if (!reply.isOk()) {
+                return reply;
+            } else if (action == KitAction.RESTORE || !declaration.has(KitAction.QUICK_CHECK)) {
+                return awaitService(calls);
+            } else if (!resource.processes().exist()) {
+                return Reply.of(Outcome.BROKEN, withoutProcesses(calls));
             }
-            return reply.isOk() ? awaitService(calls) : reply;
+            resource.family().afterRepair();
+            return Reply.OK;
         } finally {
             resource.output().copyTo(ctx.log(), Rest.LATER);
         }
+    }
+
+    @Override
+    String adviceOnSlowStart(ActionRequest request) {
+        return "if restore runs the daemon in the foreground, make it return: end the daemon's line with &, or use ctx.spawn; "
+                + moreTimeToStart(request);
     }
 
     /** Ends when the check passes, when no process is left, or when the time is over. A check that cannot tell has only its own timeout. */
     private Reply awaitService(KitCalls calls) throws InterruptedException {
         long since = Boottime.nanos();
         boolean hasOnlyDoubted = true;
+        String why = "";
         while (resource.processes().exist()) {
-            Outcome seen = ask(calls).outcome();
+            Reply checked = ask(calls);
+            Outcome seen = checked.outcome();
+            // the last check has only what is left of the time
+            why = why.isEmpty() || seen == Outcome.FAILED ? checked.reason() : why;
             long waited = ProcessStop.millisSince(since);
             hasOnlyDoubted &= seen == Outcome.UNKNOWN;
             boolean isUp = seen.isInService() && (declaration.has(KitAction.QUICK_CHECK) || waited >= SETTLE_MILLIS);
             long pause = Math.clamp(waited / 8, SHORTEST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS);
             if (isUp && resource.processes().exist()) {
                 resource.noteCommands();
+                if (calls.request().action() == KitAction.RECOVER) {
+                    resource.family().afterRepair();
+                }
+                resource.family().update(calls.timeouts().restore());
                 return asDeclaredUser(calls);
-            } else if ((hasOnlyDoubted
-                            && waited >= calls.timeouts().quickCheck().toMillis())
-                    || calls.context().timeLeft().minus(KitCalls.RESERVE).toMillis() <= pause) {
+            }
+            boolean isOver = calls.context().timeLeft().minus(KitCalls.RESERVE).toMillis() <= pause;
+            if (hasOnlyDoubted
+                    && (isOver || waited >= calls.timeouts().quickCheck().toMillis())) {
                 return Reply.OK;
+            } else if (isOver) {
+                return seen.isInService() ? Reply.OK : Reply.of(Outcome.BROKEN, outOfTime(calls, why));
             }
             Thread.sleep(pause);
         }
         return Reply.of(Outcome.BROKEN, withoutProcesses(calls));
+    }
+
+    private static String outOfTime(KitCalls calls, String why) {
+        return "the start ran out of time: quickCheck did not pass within "
+                + calls.context().timeout().plusMillis(500).toSeconds() + " s"
+                + (why.isEmpty() ? "" : " (" + why + ")") + ". Next: " + moreTimeToStart(calls.request());
     }
 
     private Reply ask(KitCalls calls) throws InterruptedException {
@@ -211,17 +245,25 @@ final class DaemonSupervision extends Supervision {
         return lines.isEmpty() ? "" : "; it printed last: " + lines;
     }
 
+    /** With {@code NONE}, the core asks the check. A crash that has left no copy counts as a stop, because the check may be stale. */
     @Override
     Reply stop(KitCalls calls) throws InterruptedException {
-        resource.setVanished(false);
         processes = resource.processes().exist() ? Processes.SEEN : Processes.NONE;
-        return stopWithin(calls, calls.context().timeLeft());
+        Reply stopped = stopWithin(calls, calls.context().timeLeft());
+        if (resource.hasVanished()
+                && processes == Processes.NONE
+                && awaitNoOtherCopy(calls).isOk()) {
+            processes = Processes.SEEN;
+        }
+        resource.setVanished(false);
+        return stopped;
     }
 
     /** The signal needs neither the parameters nor the user, so a daemon can save even if its secret is gone. */
     @Override
     public Reply refuse(KitCalls calls, Reply refusal) throws InterruptedException {
         if (calls.request().action() == KitAction.REMOVE) {
+            var _ = resource.wake();
             var _ = endProcesses(calls, Boottime.nanos(), calls.context().timeLeft(), Asked.NOBODY);
         }
         return super.refuse(calls, refusal);
@@ -232,8 +274,8 @@ final class DaemonSupervision extends Supervision {
         long since = Boottime.nanos();
         HostContext ctx = calls.context();
         hasBegunStop = true;
+        resource.family().forget();
         resource.output().adopt(resource.processes(), resource.work());
-        resource.stop(declaration.stopSignal()).wake();
         boolean hasRemove = declaration.has(KitAction.REMOVE);
         Reply removed = hasRemove
                 ? calls.callWithin(KitAction.REMOVE, timeout.dividedBy(2).plusMillis(1))
@@ -255,6 +297,9 @@ final class DaemonSupervision extends Supervision {
         if (!isRegular && !runs) {
             processes = Processes.NONE;
         }
+        if (isRegular && runs) {
+            resource.family().update(calls.timeouts().restore());
+        }
         Reply reply;
         if (!runs && (isRegular || !hasCheck)) {
             reply = new Reply(
@@ -265,9 +310,9 @@ final class DaemonSupervision extends Supervision {
                     false);
         } else {
             reply = hasCheck ? calls.call(KitAction.QUICK_CHECK) : Reply.of(Outcome.HEALTHY, "");
+            reply = isRegular ? withMainProcess(calls, reply) : reply;
         }
         if (isRegular) {
-            resource.checked(reply);
             resource.setVanished(!runs);
             if (runs && resource.lookalikes().commands().isEmpty()) { // a daemon that an earlier kit-host has started
                 resource.noteCommands();
@@ -278,6 +323,44 @@ final class DaemonSupervision extends Supervision {
         return reply;
     }
 
+    /** A check that passes outweighs the exit of a main process: a restart would interrupt clients that are being served. */
+    private Reply withMainProcess(KitCalls calls, Reply checked) {
+        Succession.Exit exit = resource.family().exit().orElse(null);
+        if (exit == null) {
+            return checked;
+        }
+        boolean hasCheck = declaration.has(KitAction.QUICK_CHECK);
+        boolean hasCrashed = resource.family().hasCrashed();
+        String fact = "its main process " + exit.process().name() + " ("
+                + exit.process().pid() + ") has exited";
+        if (hasCrashed && (!hasCheck || checked.outcome() == Outcome.FAILED)) {
+            return new Reply(
+                    Outcome.FAILED,
+                    hasCheck ? checked.reason() + "; " + fact : fact + ", and has left " + remaining(),
+                    "",
+                    hasCheck ? checked.detail() : Detail.STOPPED,
+                    checked.hasAskedElsewhere());
+        } else if (hasCrashed || !hasCheck || exit.stage() == Succession.Stage.RUNNING) {
+            calls.context()
+                    .warn(fact + ", and has left " + remaining() + ". Next: if that was a crash, ark resource restart "
+                            + calls.request().tag()
+                            + "; if it only starts the server, let restore wait for it");
+        }
+        return checked;
+    }
+
+    private String remaining() {
+        return String.join(
+                ", ",
+                ServiceProcesses.names(
+                        resource.processes().main().stream().limit(3).toList()));
+    }
+
+    /** Whether only the children of a daemon without a check are left. */
+    private boolean hasLostMain() {
+        return !declaration.has(KitAction.QUICK_CHECK) && resource.family().hasCrashed();
+    }
+
     @Override
     Processes processes(KitCalls calls) {
         return processes;
@@ -286,11 +369,6 @@ final class DaemonSupervision extends Supervision {
     @Override
     public void leftProcess(List<Path> outputFiles) {
         outputFiles.forEach(logFiles::add);
-    }
-
-    @Override
-    public boolean hasWaitedForTheEnd() {
-        return hasBegunStop;
     }
 
     @Override

@@ -32,7 +32,9 @@ final class DelegatingSupervision extends Supervision {
 
     @Override
     Reply start(KitCalls calls) throws InterruptedException {
-        resource.endStop();
+        if (calls.request().action() == KitAction.RESTORE) {
+            resource.endStop();
+        }
         if (hasNoType()) {
             return new StartCheck(calls, resource).start();
         }

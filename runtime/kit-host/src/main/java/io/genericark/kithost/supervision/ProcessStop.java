@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 
 /**
@@ -43,8 +44,8 @@ final class ProcessStop {
     private final ServiceProcesses processes;
     private final Signals.Signal signal;
     private final SignalOrder order = new SignalOrder();
-    private final Set<Long> hadHandler = new HashSet<>();
-    private final Set<Long> hadPort = new HashSet<>();
+    private final Set<Long> hadHandler = ConcurrentHashMap.newKeySet();
+    private final Set<Long> hadPort = ConcurrentHashMap.newKeySet();
     private final Set<Long> cannotSave = new HashSet<>();
     private final Set<String> late = new LinkedHashSet<>();
     private final Map<Long, Long> lateSignals = new HashMap<>();
@@ -55,19 +56,11 @@ final class ProcessStop {
         this.signal = Signals.Signal.valueOf(signal.name());
     }
 
-    /** Lets stopped processes run, because they act on no request until then. */
-    void wake() {
-        if (!Platform.isWindows()) {
-            processes.all().forEach(pid -> Signals.process(pid, Signals.Signal.CONT));
-        }
-    }
-
     /**
      * Notes which processes the remove may leave at work: those that handle SIGTERM, and the wrappers that go on after their child. The
      * others, such as a forgotten {@code tail -F}, need not wait for half of the time. Windows does not tell them apart.
      */
     void beforeRemove() {
-        wake();
         List<SignalOrder.Member> members =
                 Platform.isWindows() ? List.of() : ServiceProcesses.describe(processes.all());
         for (var member : members) {
@@ -87,6 +80,12 @@ final class ProcessStop {
         if (sent != Signals.Signal.CONT) {
             order.skip(pid);
         }
+    }
+
+    /** Sends the signal to each of these processes that has not had it, whatever its place. Any thread. */
+    void askEach(List<Long> pids) {
+        pids.stream().filter(this::isShuttingDown).forEach(order::skip);
+        order.rest(ServiceProcesses.describe(pids)).forEach(pid -> Signals.process(pid, signal));
     }
 
     /** Who has asked the service to stop before the signal. */
@@ -149,9 +148,10 @@ final class ProcessStop {
             } else if (isLate || asked == Asked.NOBODY) {
                 running.stream().filter(this::isShuttingDown).forEach(order::skip);
                 Phase phase = isLate ? Phase.LATE : hasBegun ? Phase.EARLY : Phase.FIRST;
-                List<Long> due = order.next(ServiceProcesses.describe(running), phase);
+                List<SignalOrder.Member> members = ServiceProcesses.describe(running);
+                List<Long> due = order.next(members, phase);
                 late.addAll(ServiceProcesses.names(isLate ? due : List.of()));
-                due.forEach(pid -> Signals.process(pid, signal));
+                new WrappedServers(members, order, signal).signal(due);
                 hasBegun = true;
                 if (waited >= whole / 2) {
                     due.forEach(pid -> lateSignals.put(pid, Boottime.nanos()));

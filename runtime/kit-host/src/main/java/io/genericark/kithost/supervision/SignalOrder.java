@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decides which processes of a service get its stop signal, and when. Each gets it once at most. Pure, apart from remembering what it has
- * decided.
+ * decided. Thread-safe.
  *
  * <p>The signal goes to the main processes. A process that handles SIGTERM is expected to stop its own children; the children of any other,
  * such as a wrapper script, get the signal with it. A program that reads a pipe from the service ends with its input. If it ended first,
@@ -43,12 +43,16 @@ final class SignalOrder {
     private final Set<Long> forgettable = new HashSet<>();
 
     /** The process has had the signal already. */
-    void skip(long pid) {
+    synchronized void skip(long pid) {
         signalled.add(pid);
     }
 
+    synchronized boolean hasHadSignal(long pid) {
+        return signalled.contains(pid);
+    }
+
     /** Returns the processes that get the signal now, parents first. */
-    List<Long> next(List<Member> running, Phase phase) {
+    synchronized List<Long> next(List<Member> running, Phase phase) {
         if (phase == Phase.FIRST) {
             running.stream()
                     .filter(member -> !member.handlesSigterm() && !member.readsPipe())
@@ -59,6 +63,16 @@ final class SignalOrder {
         running.stream().filter(member -> !pids.contains(member.parent())).forEach(round::visit);
         signalled.addAll(round.due);
         return round.due;
+    }
+
+    /** Returns the processes that get the signal because the service hangs, so that no parent passes it on. */
+    synchronized List<Long> rest(List<Member> running) {
+        List<Long> due = running.stream()
+                .filter(member -> !member.isLogin() && !member.readsPipe() && !signalled.contains(member.pid()))
+                .map(Member::pid)
+                .toList();
+        signalled.addAll(due);
+        return due;
     }
 
     private final class Round {

@@ -7,10 +7,15 @@ import io.genericark.kitclient.protocol.Observation.Answer;
 import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.HostContext;
+import io.genericark.process.ProcessStat;
+import io.genericark.process.Signals;
 import io.genericark.release.ReleaseFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the kit-host keeps of a resource between its actions. It can all be lost. For one action at a time. */
@@ -19,6 +24,9 @@ public final class SupervisedResource {
     private final HostSettings settings;
     private final ServiceProcesses processes;
     private final DaemonOutput output = new DaemonOutput();
+    private final Silence silence = new Silence(this::everyProcess);
+    private volatile Optional<ProcessHandle> foreignMain = Optional.empty();
+    private final DaemonFamily family;
     private StartedProcesses started;
     private Answer whenStopped = Answer.NOT_ASKED;
     private @Nullable ProcessStop stop;
@@ -32,6 +40,7 @@ public final class SupervisedResource {
         this.tag = tag;
         this.settings = settings;
         this.processes = ServiceProcesses.of(tag);
+        this.family = new DaemonFamily(processes);
         this.started = new StartedProcesses(processes);
     }
 
@@ -44,6 +53,36 @@ public final class SupervisedResource {
 
     ServiceProcesses processes() {
         return processes;
+    }
+
+    void setForeignMain(long pid) {
+        foreignMain = ProcessHandle.of(pid);
+    }
+
+    /** Includes those that another program has started for it, as systemd does. */
+    Set<ProcessHandle> everyProcess() {
+        Set<ProcessHandle> all = new HashSet<>(
+                ServiceProcesses.withDescendants(foreignMain.stream().toList()));
+        processes.all().forEach(pid -> ProcessHandle.of(pid).ifPresent(all::add));
+        return all;
+    }
+
+    /** Lets frozen processes run, and returns them. */
+    List<Long> wake() {
+        List<Long> frozen = everyProcess().stream()
+                .map(ProcessHandle::pid)
+                .filter(ProcessStat::isStopped)
+                .toList();
+        frozen.forEach(pid -> Signals.process(pid, Signals.Signal.CONT));
+        return frozen;
+    }
+
+    DaemonFamily family() {
+        return family;
+    }
+
+    Silence silence() {
+        return silence;
     }
 
     DaemonOutput output() {
@@ -79,6 +118,7 @@ public final class SupervisedResource {
     }
 
     void beforeRestore() {
+        silence.end();
         hadReleaseSteps = false;
         started = new StartedProcesses(processes);
         whenStopped = Answer.NOT_ASKED;
@@ -131,7 +171,9 @@ public final class SupervisedResource {
         lookalikes = seen.commands().isEmpty() ? lookalikes : seen;
     }
 
+    /** Notes a regular check. */
     void checked(Reply reply) {
+        silence.checked(reply.outcome());
         hasDrifted = reply.outcome() == Outcome.DRIFTED;
         if (reply.outcome().isInService()) {
             endStop();

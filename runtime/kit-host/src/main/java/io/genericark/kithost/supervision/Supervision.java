@@ -11,6 +11,7 @@ import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.LocalCheck;
 import io.genericark.kithost.supervision.ProcessStop.Asked;
+import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,8 @@ public abstract sealed class Supervision permits DaemonSupervision, DelegatingSu
     final SupervisedResource resource;
     final Declaration declaration;
     private @Nullable KitCalls called;
+    private @Nullable HangWatch hangWatch;
+    private List<Long> woken = List.of();
     private List<String> leftovers = List.of();
 
     Supervision(SupervisedResource resource, Declaration declaration) {
@@ -68,9 +72,9 @@ public abstract sealed class Supervision permits DaemonSupervision, DelegatingSu
     /** The kit has sent a signal. Called by the thread of its action, while this action waits for that one. */
     public abstract void signalled(long pid, Signals.Signal signal);
 
-    /** Whether a recover has asked the service to stop. One that waits for a reload has not. */
-    public boolean hasWaitedForTheEnd() {
-        return false;
+    /** Another program has started the service, whose main process this is. Any thread. */
+    public final void foundMainProcess(long pid) {
+        resource.setForeignMain(pid);
     }
 
     /** See {@link io.genericark.kitclient.protocol.MarkedContext#tryFollowing}. Any thread. */
@@ -84,6 +88,8 @@ public abstract sealed class Supervision permits DaemonSupervision, DelegatingSu
         KitAction action = calls.request().action();
         if (action == KitAction.RESTORE) {
             resource.beforeRestore();
+        } else if (action.changes()) {
+            beforeStopOrRepair(calls.request());
         }
         return switch (action) {
             case RESTORE, RECOVER -> start(calls);
@@ -95,6 +101,49 @@ public abstract sealed class Supervision permits DaemonSupervision, DelegatingSu
         };
     }
 
+    /**
+     * Wakes frozen processes, which act on no request, and watches hung ones. The silence of a frozen service says nothing about how it stops.
+     */
+    private void beforeStopOrRepair(ActionRequest request) {
+        boolean isRepair = request.action() == KitAction.RECOVER;
+        if (isRepair && resource.hasDrifted()) {
+            return;
+        } else if (isRepair) {
+            resource.endStop();
+            resource.silence().repairOrdered();
+        }
+        woken = resource.wake();
+        if (!woken.isEmpty()) {
+            resource.silence().end();
+        }
+        hangWatch = resource.silence()
+                .ofHang()
+                .map(silence -> HangWatch.start(
+                        request.tag(),
+                        request.action(),
+                        resource.everyProcess(),
+                        silence,
+                        resource.stop(declaration.stopSignal())))
+                .orElse(null);
+    }
+
+    /** Call it when the action is over with this version of the kit. Repeatable. */
+    public final void endWatch() {
+        if (hangWatch == null || called == null) {
+            return;
+        }
+        HangWatch.Result result = hangWatch.end();
+        hangWatch = null;
+        if (result.mayBeSaving()) {
+            resource.silence().end();
+        } else if (!result.killed().isEmpty()) {
+            called.context()
+                    .warn(String.join(", ", result.killed())
+                            + " hung, and got SIGKILL: it had answered no check, ignored SIG"
+                            + declaration.stopSignal() + ", and was not saving");
+        }
+    }
+
     /** Takes the place of {@link #perform} if this version cannot be called, as with a wrong parameter. */
     public Reply refuse(KitCalls calls, Reply refusal) throws InterruptedException {
         called = calls;
@@ -103,13 +152,57 @@ public abstract sealed class Supervision permits DaemonSupervision, DelegatingSu
 
     /** Completes the action, after the last version has replied. */
     public final Result finish(Reply last) throws InterruptedException {
-        Reply reply = called == null ? last : afterLastVersion(called, last);
+        Reply reply;
+        try {
+            reply = called == null ? last : noted(called, afterLastVersion(called, last));
+        } finally {
+            endWatch();
+        }
         return new Result(
                 reply,
                 Optional.ofNullable(called)
                         .filter(calls -> calls.request().isObserved())
                         .map(calls -> observation(calls).with(reply.detail())),
                 leftovers);
+    }
+
+    private Reply noted(KitCalls calls, Reply reply) {
+        ActionRequest request = calls.request();
+        if (request.isRegularCheck()) {
+            resource.checked(reply);
+        } else if (request.action() == KitAction.RESTORE && reply.outcome() == Outcome.TIMED_OUT) {
+            return reply.with(Outcome.TIMED_OUT, reply.reason() + ". Next: " + adviceOnSlowStart(request));
+        } else if (request.action() == KitAction.RECOVER && reply.isOk() && !woken.isEmpty()) {
+            warnOfSecondCopy(calls);
+        }
+        return reply;
+    }
+
+    private void warnOfSecondCopy(KitCalls calls) {
+        var main = resource.processes().main().stream()
+                .flatMap(pid -> ProcessTable.read(pid).stream())
+                .collect(Collectors.partitioningBy(process -> woken.contains(process.pid())));
+        for (var old : main.getOrDefault(true, List.of())) {
+            if (main.getOrDefault(false, List.of()).stream()
+                    .anyMatch(other -> other.command().equals(old.command()))) {
+                calls.context()
+                        .warn("recover has started a second copy next to " + ServiceProcesses.name(old.pid())
+                                + ", which was frozen and runs again. Next: make recover of kit "
+                                + calls.request().kit() + " stop the service, and wait for its end");
+            }
+        }
+    }
+
+    /** What to do about a restore that has not returned in time. */
+    String adviceOnSlowStart(ActionRequest request) {
+        return moreTimeToStart(request);
+    }
+
+    static String moreTimeToStart(ActionRequest request) {
+        return "if the start needs more time, "
+                + (request.isObserved()
+                        ? "ark resource set " + request.tag() + " --policy restore-timeout=TIME"
+                        : "raise timeouts.restore of the kit, which is the default of the policy restore-timeout");
     }
 
     private Observation observation(KitCalls calls) {

@@ -35,9 +35,10 @@ final class Failure {
                             : "make quickCheck return 'failed' when the service is gone");
         }
         if (!fixture.can(Ability.RECOVER)) {
+            var _ = fixture.act(KitAction.REMOVE); // many kits fail to stop what has crashed, and ark copes with that
             fixture.must(KitAction.RESTORE);
             fixture.mustBeHealthy("after it was killed and restored,");
-            return how + "; the kit has no recover, so a failure leads straight to failover";
+            return how + "; the kit has no recover, so ark stops and starts it";
         }
         fixture.must(KitAction.RECOVER);
         fixture.mustBeHealthy("after recover");

@@ -189,8 +189,9 @@ public final class KitFixture implements AutoCloseable {
         // A declared kit need not wait for its service, because the node repeats the check.
         if (action == KitAction.RESTORE && type() != ServiceType.DAEMON) {
             repeatCheck(resource, Outcome.FAILED, end);
-        } else if (action == KitAction.RECOVER && type() != ServiceType.DAEMON) {
-            repeatCheck(resource, Outcome.FAILED, System.nanoTime() + AFTER_RECOVER.toNanos());
+        } else if (action == KitAction.RECOVER) {
+            long time = (type() == ServiceType.DAEMON ? timeout(KitAction.RESTORE) : AFTER_RECOVER).toNanos();
+            repeatCheck(resource, Outcome.FAILED, System.nanoTime() + time);
         } else if (action == KitAction.REMOVE
                 && type() == ServiceType.MANAGED
                 && isCheckedWhenStopped()

@@ -74,13 +74,6 @@ final class DescriptorChecks {
                     "the kit has no quickCheck, so its resources are not monitored",
                     "add one that checks the service"));
         }
-        if (!kit.abilities().contains(Ability.RECOVER)) {
-            findings.add(LintFinding.info(
-                    kit.source(),
-                    0,
-                    "the kit has no recover, so a failure leads straight to failover",
-                    "add one if the service can be repaired on the same node"));
-        }
         return findings;
     }
 

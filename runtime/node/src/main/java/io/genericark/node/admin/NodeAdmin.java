@@ -27,7 +27,6 @@ import io.genericark.core.kit.PushedKit;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.kitclient.protocol.FromHost;
-import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.node.checks.DataMonitor;
 import io.genericark.node.common.ConsensusLog;
@@ -434,11 +433,7 @@ final class NodeAdmin implements AdminService {
                 d.version(),
                 d.summary(),
                 info.source(),
-                info.abilities().stream()
-                        .filter(ability ->
-                                ability != Ability.RECOVER || !info.leftToArk().contains(KitAction.RECOVER))
-                        .map(Ability::name)
-                        .toList(),
+                info.abilities().stream().map(Ability::name).toList(),
                 info.needs(),
                 d.parameters().stream().map(spec -> parameter(info, spec)).toList(),
                 d.timeouts().restore().toMillis(),
