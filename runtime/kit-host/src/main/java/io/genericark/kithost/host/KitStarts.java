@@ -58,13 +58,6 @@ final class KitStarts {
         return isStart && THROWN.contains(answer.outcome()) ? withWayBack(request.kit(), answer) : answer;
     }
 
-    /** An edit is about to replace this version. If ark 0.6.0 or earlier has started the service, no other version is known to work. */
-    void beforeReplacing(KeptKit version) {
-        if (!started.has(version.name())) {
-            remember(version);
-        }
-    }
-
     /** The copy with which the resource was restored is about to be deleted. */
     void forget(String tag) {
         unconfirmed.remove(tag);

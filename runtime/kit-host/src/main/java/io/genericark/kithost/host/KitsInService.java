@@ -212,7 +212,6 @@ final class KitsInService {
         if (isGood(answer) || (answer.outcome() == Outcome.UNSUPPORTED && request.mayChange())) {
             if (isRegularCheck(request)) {
                 useReleaseStepOf(edited, ctx);
-                starts.ifPresent(all -> all.beforeReplacing(kept));
                 keep(request, ctx, installed);
             }
             return answer;

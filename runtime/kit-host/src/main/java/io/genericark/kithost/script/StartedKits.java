@@ -37,7 +37,7 @@ public final class StartedKits {
     }
 
     /** Whether a version of this kit is known to have started a service. */
-    public synchronized boolean has(String kit) {
+    private boolean has(String kit) {
         return Files.isDirectory(copyOf(kit));
     }
 
@@ -104,7 +104,7 @@ public final class StartedKits {
         return has(kit) && ContentHash.ofAll(copyOf(kit)).equals(ContentHash.of(root, files));
     }
 
-    /** The files of the kit in this entry. Executables have no {@code own} files, nor has a copy that version 0.6.0 has kept. */
+    /** The files of the kit in this entry. Executables have no {@code own} files, and a stored copy may not list them. */
     private static List<Path> files(Path entry, List<String> own) throws IOException {
         if (Files.isDirectory(entry)) {
             return Snapshots.files(entry);

@@ -191,7 +191,7 @@ class MariadbDumpTest extends MariadbReplicas {
     }
 
     @Test
-    void theCopiesOfTheLastReleaseStartAfterADumpAndBothVersionsServeOneCluster() throws Exception {
+    void oldCopiesStartAfterADump() throws Exception {
         RecoveryKit released = releasedKit(RELEASE_0_5_0);
         define(A, B);
         set.install(A, released);
@@ -209,13 +209,9 @@ class MariadbDumpTest extends MariadbReplicas {
         awaitRepair(A, server(B).ask(PASSWORD));
         settle(B, A);
 
-        set.install(A, released);
         server(B).restore(dump);
         set.lead();
         switchOver(B, A);
-        switchOver(A, B);
-        switchOver(B, A);
-        set.install(A, kit);
         switchOver(A, B);
     }
 

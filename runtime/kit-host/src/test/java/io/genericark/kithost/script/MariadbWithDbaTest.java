@@ -211,7 +211,7 @@ class MariadbWithDbaTest extends MariadbReplicas {
     }
 
     @Test
-    void anUpgradeFindsTheCopyThatLostARowAndMixedVersionsAgreeOnPositions() throws Exception {
+    void anOldCopyThatHasLostARowIsFoundAndRebuilt() throws Exception {
         RecoveryKit released = releasedKit(RELEASE_0_3_0);
         routine = "do 0";
         define(A, B, C);
@@ -226,7 +226,9 @@ class MariadbWithDbaTest extends MariadbReplicas {
         set.follow(B);
         patiently().until(() -> server(B).numbers().equals(List.of("-2")));
 
-        set.install(B, kit);
+        for (String node : List.of(A, B, C)) {
+            set.install(node, kit);
+        }
         assertThatThrownBy(() -> set.follow(B)).hasMessageContaining("in place of a transaction of the primary");
         set.rebuild(B);
         server(B).ask(MariadbServer.ROUTINE);
@@ -235,19 +237,12 @@ class MariadbWithDbaTest extends MariadbReplicas {
         switchOver(A, B, C);
         server(B).ask("flush privileges");
         switchOver(B, C, A);
-        set.install(A, kit);
-        settle(C, A, B);
         server(A).ask(MariadbServer.ROUTINE);
         switchOver(C, A, B);
     }
 
     private void switchOver(String from, String to, String third) throws Exception {
-        if (set.kitOf(from).equals(kit)) {
-            load.during(server(from)::inserts, () -> kit.remove(set.on(from)));
-        } else { // 0.3.0 may not send what an administrator commits during the shutdown
-            load.during(server(from)::inserts, () -> {});
-            set.kitOf(from).remove(set.on(from));
-        }
+        load.during(server(from)::inserts, () -> kit.remove(set.on(from)));
         Position last = set.position(from);
         assertThat(List.of(set.position(to), set.position(third))).containsOnly(last);
         set.promote(to, 1);
