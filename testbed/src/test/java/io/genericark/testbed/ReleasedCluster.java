@@ -76,7 +76,12 @@ final class ReleasedCluster implements AutoCloseable {
 
     /** Gives each node its stored state directory. The rest of the archive stays in the root. */
     void unpackState() throws IOException, InterruptedException {
-        Debian.must(List.of("tar", "xzf", file("state.tar.gz").toString(), "--no-same-owner", "-C", root.toString()));
+        unpackState("state.tar.gz");
+    }
+
+    /** @param archive another state of this cluster, relative to its files */
+    void unpackState(String archive) throws IOException, InterruptedException {
+        Debian.must(List.of("tar", "xzf", file(archive).toString(), "--no-same-owner", "-C", root.toString()));
         for (var node : nodes) {
             Files.move(root.resolve(node.id().value().replace("node-", "state-")), node.stateDir());
         }

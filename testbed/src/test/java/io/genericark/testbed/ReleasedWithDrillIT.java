@@ -1,5 +1,8 @@
 package io.genericark.testbed;
 
+import java.util.HashSet;
+import io.genericark.codec.StateDigest;
+import io.genericark.codec.Codec;
 import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.C;
@@ -72,10 +75,28 @@ class ReleasedWithDrillIT {
                             .contains("the upgrade is finished"));
 
             for (var node : cluster.nodes()) {
-                eventually().until(() -> node.snapshot().state().formatLevel() == FormatLevels.NEWEST);
+                eventually().until(() -> hasSnapshotOfTheNewestFormat(node));
             }
             cluster.awaitInService(release.services());
             assertKeepsEverything(cluster);
+        }
+    }
+
+    @Test
+    void nodesThatCrashedDuringAMoveWithDifferingSnapshotsAgreeAgain() throws Exception {
+        try (var cluster = cluster(Release.V0_7)) {
+            cluster.unpackState("../0.7.0-crash/state.tar.gz");
+            cluster.start();
+
+            cluster.awaitInService(Release.V0_7.services());
+            assertKeepsEverything(cluster);
+            eventually().untilAsserted(() -> {
+                var digests = new HashSet<String>();
+                for (var node : cluster.nodes()) {
+                    digests.add(StateDigest.of(node.snapshot().state()));
+                }
+                assertThat(digests).hasSize(1);
+            });
         }
     }
 
@@ -144,7 +165,20 @@ class ReleasedWithDrillIT {
 
     private static void startEmpty(ReleasedCluster cluster) throws IOException {
         cluster.start();
+        eventually().until(() -> cluster.first().snapshot().state().formatLevel() == FormatLevels.NEWEST);
         cluster.awaitKits("group", "keeper", "mark", "note");
+    }
+
+    private static boolean hasSnapshotOfTheNewestFormat(TestNode node) throws IOException {
+        try (var groups = Files.newDirectoryStream(node.stateDir().resolve("log"), Files::isDirectory);
+                var snapshots = Files.newDirectoryStream(groups.iterator().next().resolve("sm"), "snapshot.*[0-9][0-9]")) {
+            for (var file : snapshots) {
+                if (Codec.decodeState(Files.readAllBytes(file)).formatLevel() == FormatLevels.NEWEST) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     private static void assertKeepsEverything(ReleasedCluster cluster) throws Exception {
