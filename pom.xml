@@ -13,6 +13,7 @@
 
   <modules>
     <module>testbed/support</module>
+    <module>npm</module>
     <module>plugin-api</module>
     <module>aws-sim</module>
     <module>core</module>
@@ -50,7 +51,7 @@
     <aws.version>2.59.7</aws.version><!-- AWS releases the modules together; this is the last release whose modules all resolve -->
     <config.version>1.4.10</config.version>
     <errorprone.version>2.54.0</errorprone.version>
-    <graalvm.version>25.5.5.0.3</graalvm.version>
+    <graalvm.version>25.5.5.0.3</graalvm.version><!-- the last release with Python -->
     <httpclient.version>5.7</httpclient.version>
     <ipaddress.version>5.6.2</ipaddress.version>
     <jackson.version>3.3.1</jackson.version>
@@ -58,8 +59,8 @@
     <jline.version>3.30.17</jline.version><!-- the project stays on JLine 3 -->
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version><!-- vendors' tests extend RecoveryKitContract with JUnit 5 -->
-    <core-js.version>3.45.1</core-js.version><!-- the latest webjar; JavaScriptGlobals names it, too -->
-    <preact.version>10.26.4</preact.version><!-- all later webjars have CVE-2026-22028, and npm would make the build need Node.js -->
+    <core-js.version>3.52.0</core-js.version><!-- as in npm/core-js-pure -->
+    <preact.version>11.3.1</preact.version><!-- as in npm/preact -->
     <selenium.version>4.55.0</selenium.version>
     <lincheck.version>3.7</lincheck.version>
     <logback.version>1.6.10</logback.version>
@@ -195,8 +196,8 @@
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus.version}</version></dependency>
       <dependency><groupId>org.snmp4j</groupId><artifactId>snmp4j</artifactId><version>${snmp4j.version}</version></dependency>
       <dependency><groupId>com.github.seancfoley</groupId><artifactId>ipaddress</artifactId><version>${ipaddress.version}</version></dependency>
-      <dependency><groupId>org.webjars.npm</groupId><artifactId>core-js-pure</artifactId><version>${core-js.version}</version></dependency>
-      <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version></dependency>
+      <dependency><groupId>npm</groupId><artifactId>core-js-pure</artifactId><version>${core-js.version}</version></dependency>
+      <dependency><groupId>npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version></dependency>
       <dependency><groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>${jgrapht.version}</version></dependency>
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>

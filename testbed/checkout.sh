@@ -2,7 +2,7 @@
 # The part of ./ark that only a checkout has. It builds when the sources are newer than the build, and runs the commands of testbed.
 
 up_to_date() {
-  [ -f "$home/build/stamp" ] && [ -z "$(find "$home"/{pom.xml,plugin-api,core,runtime,plugins,shell,dist,aws-sim,testbed} \
+  [ -f "$home/build/stamp" ] && [ -z "$(find "$home"/{pom.xml,npm,plugin-api,core,runtime,plugins,shell,dist,aws-sim,testbed} \
     \( -name target -o -path '*/src/test' \) -prune -o -type f -newer "$home/build/stamp" -print -quit)" ]
 }
 
@@ -22,6 +22,7 @@ show_progress() {
 build() {
   local log=$home/build/build.log
   command -v mvn >/dev/null || { echo "ark: this is a source checkout and needs building, but mvn was not found. Install Maven 3.10 or newer."; exit 1; }
+  command -v npm >/dev/null || { echo "ark: this is a source checkout and needs building, but npm was not found. Install Node.js 26."; exit 1; }
   echo "ark: building the checkout; Maven's output goes to $log"
   cd "$home" || exit
   if ! JAVA_HOME=$jdk mvn -B -T1C -DskipTests -Dmaven.test.skip=true -pl testbed -am package </dev/null 2>&1 | tee "$log" | show_progress; then

@@ -19,7 +19,7 @@
     <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>polyglot</artifactId></dependency>
     <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>js</artifactId><type>pom</type><scope>runtime</scope></dependency>
     <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>python</artifactId><type>pom</type><scope>runtime</scope><optional>true</optional></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>core-js-pure</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>npm</groupId><artifactId>core-js-pure</artifactId><scope>runtime</scope></dependency>
     <!-- The kit tools work by starting a kit-host, so most of their tests are here. -->
     <dependency><groupId>io.genericark</groupId><artifactId>runtime-kit-tools</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>runtime-base</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>

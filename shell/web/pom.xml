@@ -15,8 +15,8 @@
 
   <dependencies>
     <dependency><groupId>io.genericark</groupId><artifactId>shell</artifactId></dependency>
-    <!-- the page in the browser; PageFiles names its version, too -->
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId></dependency>
+    <!-- the page in the browser -->
+    <dependency><groupId>npm</groupId><artifactId>preact</artifactId></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>shell</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>

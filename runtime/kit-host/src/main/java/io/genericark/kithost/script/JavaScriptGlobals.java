@@ -27,7 +27,7 @@ final class JavaScriptGlobals {
             "console", List.of("console"));
 
     private static final String LIBRARY = "core-js/";
-    private static final String LIBRARY_FILES = "/META-INF/resources/webjars/core-js-pure/3.45.1/";
+    private static final String LIBRARY_FILES = "/npm/core-js-pure/";
 
     private static final Source GLOBALS = JavaScriptFile.internal("globals", GuestCode.text("globals.js"));
 

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** The files of the page, from the class path. */
 final class PageFiles {
     private static final Pattern NAME = Pattern.compile("/([a-z]+)\\.([a-z]+)");
-    private static final String PREACT = "/META-INF/resources/webjars/preact/10.26.4/dist/preact.module.js";
+    private static final String PREACT = "/npm/preact/dist/preact.mjs";
     private static final Map<String, String> TYPES = Map.of(
             "html",
             "text/html",
