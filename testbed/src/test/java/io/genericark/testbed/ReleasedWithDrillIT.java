@@ -1,19 +1,19 @@
 package io.genericark.testbed;
 
-import java.util.HashSet;
-import io.genericark.codec.StateDigest;
-import io.genericark.codec.Codec;
 import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.C;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.codec.Codec;
 import io.genericark.codec.FormatLevels;
+import io.genericark.codec.StateDigest;
 import io.genericark.core.state.Feature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -171,7 +171,8 @@ class ReleasedWithDrillIT {
 
     private static boolean hasSnapshotOfTheNewestFormat(TestNode node) throws IOException {
         try (var groups = Files.newDirectoryStream(node.stateDir().resolve("log"), Files::isDirectory);
-                var snapshots = Files.newDirectoryStream(groups.iterator().next().resolve("sm"), "snapshot.*[0-9][0-9]")) {
+                var snapshots =
+                        Files.newDirectoryStream(groups.iterator().next().resolve("sm"), "snapshot.*[0-9][0-9]")) {
             for (var file : snapshots) {
                 if (Codec.decodeState(Files.readAllBytes(file)).formatLevel() == FormatLevels.NEWEST) {
                     return true;

@@ -41,7 +41,7 @@ final class Repairs {
     private static final long SHORTEST_START_MILLIS = 10_000;
     private static final int TIMES_THE_LAST_START = 3;
 
-    /** A kit's recover waits for the service itself, unless that is a daemon. */
+    /** A kit's recover waits for its own check, unless the service is a daemon. It knows nothing of a probe. */
     private static final long AFTER_RECOVER_MILLIS = 5_000;
 
     private static final long PAUSE_NANOS = 500_000_000;
@@ -168,12 +168,11 @@ final class Repairs {
                 + local.state().reason();
         return switch (result.outcome()) {
             case OK -> {
-                var millis = isDaemon(local) ? startMillis(step, resource, local) : AFTER_RECOVER_MILLIS;
-                var until = step.now + millis * MILLI;
-                if (!isDaemon(local)) {
-                    until = Math.min(
-                            until, Objects.requireNonNull(local.running()).deadlineNanos());
-                }
+                var until = isDaemon(local) || resource.policy().probe().exists()
+                        ? step.now + startMillis(step, resource, local) * MILLI
+                        : Math.min(
+                                step.now + AFTER_RECOVER_MILLIS * MILLI,
+                                Objects.requireNonNull(local.running()).deadlineNanos());
                 yield local.with(new LocalState.Recovered(
                         until, step.now, "recovered on the same node; verifying", result.warning()));
             }
