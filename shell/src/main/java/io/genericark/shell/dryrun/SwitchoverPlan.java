@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import io.genericark.core.Message;
 import io.genericark.core.command.Command.Switchover;
 import io.genericark.core.kit.KitOverride;
+import io.genericark.core.resource.Probe;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.security.MessageDigest;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 public record SwitchoverPlan(String id, List<Step> steps) {
     private static final int DIGEST_BYTES = 4;
 
+    /** A plan stays valid during the upgrade from the last release, whose nodes know no probes. */
+    private static final String NO_PROBE = ", probe=" + Probe.NONE;
+
     public SwitchoverPlan {
         steps = List.copyOf(steps);
     }
@@ -33,7 +37,7 @@ public record SwitchoverPlan(String id, List<Step> steps) {
             return new SwitchoverPlan("", steps);
         }
         var definitions = Hierarchies.of(state, command.tag()).members().stream()
-                .map(tag -> String.valueOf(state.resources().get(tag)))
+                .map(tag -> String.valueOf(state.resources().get(tag)).replace(NO_PROBE, ""))
                 .toList();
         var digested = steps.stream().map(SwitchoverPlan::inFixedWords).toList();
         return new SwitchoverPlan(

@@ -49,7 +49,7 @@ final class NodeMetrics implements AutoCloseable {
     private final OperationTotals operations;
     private final List<MetricsOutlet> outlets = new ArrayList<>();
     private final Map<MetricsOutlet, Diagnostic> problems = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Threads.timer("metrics");
+    private final Optional<ScheduledExecutorService> timer;
 
     NodeMetrics(
             NodeSettings settings,
@@ -67,9 +67,8 @@ final class NodeMetrics implements AutoCloseable {
         this.operations = new OperationTotals(clocks.wallMillis());
         settings.metrics().listen().ifPresent(at -> outlets.add(new MetricsServer(at, this::now, clocks::bootNanos)));
         settings.metrics().file().ifPresent(file -> outlets.add(new MetricsFile(file, this::now)));
-        if (!outlets.isEmpty()) {
-            var _ = timer.scheduleWithFixedDelay(this::renew, 0, EVERY_SECONDS, TimeUnit.SECONDS);
-        }
+        timer = outlets.isEmpty() ? Optional.empty() : Optional.of(Threads.timer("metrics"));
+        var _ = timer.map(it -> it.scheduleWithFixedDelay(this::renew, 0, EVERY_SECONDS, TimeUnit.SECONDS));
     }
 
     private MetricSnapshots now() {
@@ -126,7 +125,7 @@ final class NodeMetrics implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdown();
+        timer.ifPresent(ScheduledExecutorService::shutdown);
         outlets.forEach(MetricsOutlet::close);
     }
 }

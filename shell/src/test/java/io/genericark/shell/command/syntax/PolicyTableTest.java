@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.core.Tag;
 import io.genericark.core.resource.FileSelection;
+import io.genericark.core.resource.Probe;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -85,6 +86,8 @@ class PolicyTableTest {
             return 1 + random.nextInt(9);
         } else if (type == FileSelection.class) {
             return new FileSelection(List.of("/etc/app" + random.nextInt(9), "/opt/my app"), List.of("*.bak"));
+        } else if (type == Probe.class) {
+            return new Probe(Probe.Kind.COMMAND, "test -e '/run/my app/" + random.nextInt(9) + "'");
         } else if (type == SortedSet.class) {
             return new TreeSet<>(List.of(new Tag("db" + random.nextInt(9)), new Tag("web")));
         }
