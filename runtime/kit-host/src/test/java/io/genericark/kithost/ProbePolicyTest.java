@@ -74,7 +74,8 @@ class ProbePolicyTest {
                         CheckFacts.Policy.AUTO,
                         Observation.Answer.NOT_ASKED,
                         false,
-                        Optional.of(new ProbeFacts(kind, target))));
+                        Optional.of(new ProbeFacts(kind, target)),
+                        false));
     }
 
     private FromHost.Finished run(String kit, KitAction action, Kind kind, String target) {

@@ -10,9 +10,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Ownership;
+import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost.Finished;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.ProcessStat;
 import io.genericark.process.ProcessTable;
@@ -38,9 +40,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ci")
 class SickServicesTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final ClusterFacts FACTS = HostUnderTest.facts(
-            new Ownership(Optional.of("node-a"), Optional.of("node-b"), Optional.empty(), Ownership.Cause.START),
-            new ActionTimeouts(MINUTE, MINUTE, MINUTE, MINUTE));
     private static final AtomicInteger KITS = new AtomicInteger();
 
     /** The arguments are what it repeats until its signal, and what it does then. */
@@ -76,6 +75,9 @@ class SickServicesTest {
     private static HostUnderTest host;
     private static ScriptFiles files;
     private String kit = "";
+
+    private Duration removeTimeout = MINUTE;
+    private boolean hasFailed;
 
     @BeforeAll
     static void start() throws IOException {
@@ -122,13 +124,21 @@ class SickServicesTest {
         return directory.resolve("run").resolve(kit).resolve(name);
     }
 
+    private ClusterFacts facts() {
+        return HostUnderTest.facts(
+                new Ownership(Optional.of("node-a"), Optional.of("node-b"), Optional.empty(), Ownership.Cause.START),
+                new ActionTimeouts(MINUTE, removeTimeout, MINUTE, MINUTE),
+                new CheckFacts(
+                        CheckFacts.Policy.AUTO, Observation.Answer.NOT_ASKED, false, Optional.empty(), hasFailed));
+    }
+
     private Finished run(KitAction action, Duration timeout) {
         var draft = directory.resolve("scripts").resolve("." + kit).toFile();
         assertThat(!draft.exists()
                         || draft.renameTo(
                                 directory.resolve("scripts").resolve(kit).toFile()))
                 .isTrue();
-        return host.run(kit, action, kit, "", FACTS, timeout.toMillis());
+        return host.run(kit, action, kit, "", facts(), timeout.toMillis());
     }
 
     private Finished succeed(KitAction action) {
@@ -153,6 +163,7 @@ class SickServicesTest {
         for (int i = 0; i < checks; i++) {
             assertThat(run(QUICK_CHECK, Duration.ofSeconds(2)).outcome()).isEqualTo(Outcome.UNANSWERED);
         }
+        hasFailed = checks > 1;
     }
 
     @ParameterizedTest
@@ -191,7 +202,7 @@ class SickServicesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stalled once", "answers again", "frozen"})
+    @ValueSource(strings = {"stalled once", "tolerated by its policy", "answers again", "frozen"})
     void soDoesOneThatDoesNotHangAlthoughItOnlyWaits(String history) throws IOException {
         declare("daemon");
         serve("time.sleep(600)", "time.sleep(5); saved()");
@@ -199,10 +210,23 @@ class SickServicesTest {
             freeze();
         }
         missChecks(history.equals("stalled once") ? 1 : 2);
+        hasFailed &= !history.equals("tolerated by its policy");
         if (history.equals("answers again")) {
             Files.delete(file("hung"));
             succeed(QUICK_CHECK);
         }
+
+        assertThat(succeed(REMOVE).warning()).isEmpty();
+
+        assertThat(file("saved")).exists();
+    }
+
+    @Test
+    void soDoesOneInALongCommandIfItDeclaresASlowStop() throws IOException {
+        removeTimeout = MINUTE.multipliedBy(3);
+        declare("daemon");
+        serve("pass", "compute(5); saved()");
+        missChecks(2);
 
         assertThat(succeed(REMOVE).warning()).isEmpty();
 

@@ -19,7 +19,7 @@ import java.util.Set;
 
 /**
  * A restore starts only when all children are in service and checked; a remove starts only when all parents are out, unless it
- * restarts a daemon or an external resource. Judged by what really runs, as far as the node can know it.
+ * restarts a daemon. Judged by what really runs, as far as the node can know it.
  */
 final class ChildrenBeforeParents implements Invariant {
     private record Instance(NodeId node, Tag tag) {}
@@ -82,8 +82,7 @@ final class ChildrenBeforeParents implements Invariant {
                 unknowable.remove(instance);
                 var local = Objects.requireNonNull(machine.process()).view().local(order.tag());
                 var restartsAlone = local.repair().stage() == RepairProgress.Stage.STOPPING
-                        && Set.of(Tracking.Type.DAEMON, Tracking.Type.EXTERNAL)
-                                .contains(local.tracking().type());
+                        && local.tracking().type() == Tracking.Type.DAEMON;
                 for (var parent : Hierarchies.parents(cluster, order.tag())) {
                     if (!restartsAlone
                             && machine.acting.has(parent)

@@ -139,9 +139,7 @@ final class Repairs {
 
     /** Whether it is restarted below the resources that need it. Any other may be in their use, as a file system is. */
     static boolean restartsAlone(LocalResource local) {
-        var type = local.tracking().type();
-        return local.repair().stage() == Stage.STOPPING
-                && (type == Tracking.Type.DAEMON || type == Tracking.Type.EXTERNAL);
+        return local.repair().stage() == Stage.STOPPING && isDaemon(local);
     }
 
     /**
@@ -150,11 +148,13 @@ final class Repairs {
      */
     static long startMillis(NodeStep step, Resource resource, LocalResource local) {
         var whole = resource.policy().timeoutMillis(Action.RESTORE);
+        var declared = isDaemon(local) ? Math.max(whole, resource.policy().timeoutMillis(Action.RECOVER)) : whole;
         var last = local.usual().startNanos();
-        if (local.repair().stage() == Stage.NONE
-                || last == 0
-                || (whole > USUAL_RESTORE_MILLIS && step.keeps(Safeguard.SLOW_START_KEEPS_ITS_TIME))
-                || !hasStandby(step, resource)) {
+        if (local.repair().stage() == Stage.NONE) {
+            return whole;
+        } else if (declared > USUAL_RESTORE_MILLIS && step.keeps(Safeguard.SLOW_START_KEEPS_ITS_TIME)) {
+            return declared;
+        } else if (last == 0 || !hasStandby(step, resource)) {
             return whole;
         }
         return Math.min(whole, Math.max(SHORTEST_START_MILLIS, TIMES_THE_LAST_START * last / MILLI));
@@ -178,10 +178,20 @@ final class Repairs {
             }
             case POSTPONED -> local.idle().withRepair(RepairProgress.NONE);
             case CANCELLED -> interrupted(step, local, "recover was cancelled");
-            case UNSUPPORTED -> local.idle().withRepair(local.repair().at(Stage.STOPPING));
+            case UNSUPPORTED ->
+                wouldStopAPrimary(step, resource, local)
+                        ? exhausted(local.idle())
+                        : local.idle().withRepair(local.repair().at(Stage.STOPPING));
             case NOT_STARTED -> local.with(new LocalState.NotStarted(Action.RECOVER, reason));
             case FAILED, DRIFTED, UNKNOWN, UNANSWERED, INDETERMINATE, TIMED_OUT -> local.failed(Action.RECOVER, reason);
         };
+    }
+
+    /** The stop of a primary tells its replicas that no write follows, so only an election may start it again. */
+    private static boolean wouldStopAPrimary(NodeStep step, Resource resource, LocalResource local) {
+        return !isDaemon(local)
+                && Hierarchies.withAncestors(step.cluster, resource.tag()).stream()
+                        .anyMatch(tag -> step.cluster.replicationOf(tag).isOn());
     }
 
     private static boolean isDaemon(LocalResource local) {

@@ -13,6 +13,7 @@ import io.genericark.core.node.NodeStep;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.Hierarchies;
+import java.util.function.Predicate;
 
 /**
  * Takes a resource out of service on this node.
@@ -26,9 +27,6 @@ public final class ResourceRemoval {
     private ResourceRemoval() {}
 
     static void takeOut(NodeStep step, Resource resource, LocalResource local, Placement placement) {
-        var parentsOut = Repairs.restartsAlone(local)
-                || Hierarchies.parents(step.cluster, resource.tag()).stream()
-                        .allMatch(p -> step.local(p).isOut());
         switch (local.state()) {
             case LocalState.Out _ -> {}
             case LocalState.Stopping _ -> StoppingService.drive(step, resource, local, placement);
@@ -41,7 +39,7 @@ public final class ResourceRemoval {
             case LocalState.Blocked blocked -> {
                 if (placement.release().confirmed().contains(resource.tag())) {
                     step.locals.put(resource.tag(), StoppingService.confirmed(step, resource, local));
-                } else if (parentsOut
+                } else if (mayStop(step, resource, local)
                         && !UnprotectedStop.isIntended(step)
                         && (isAskedAgain(step, resource)
                                 || (!DeferredFailure.isInServiceMaintenance(step, resource)
@@ -57,11 +55,21 @@ public final class ResourceRemoval {
                     LocalState.In _,
                     LocalState.Silent _,
                     LocalState.Failed _ -> {
-                if (parentsOut) {
+                if (mayStop(step, resource, local)) {
                     StoppingService.drive(step, resource, local, placement);
                 }
             }
         }
+    }
+
+    /** A parent that is out does not show that all above it are: it may be a daemon in its restart. */
+    private static boolean mayStop(NodeStep step, Resource resource, LocalResource local) {
+        Predicate<Tag> isOut =
+                other -> other.equals(resource.tag()) || step.local(other).isOut();
+        return Repairs.restartsAlone(local)
+                || (Hierarchies.parents(step.cluster, resource.tag()).stream().allMatch(isOut)
+                        && Hierarchies.withAncestors(step.cluster, resource.tag()).stream()
+                                .allMatch(isOut));
     }
 
     /** When a hierarchy is placed here again, marks as blocked what this node, or an earlier incarnation, could not release of it. */

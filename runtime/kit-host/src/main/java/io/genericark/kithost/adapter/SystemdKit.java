@@ -12,7 +12,6 @@ import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.protocol.AdapterSettings;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitFamily;
-import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.StateCheck;
 import io.genericark.kithost.child.ChildResult;
 import io.genericark.kithost.child.Children;
@@ -324,9 +323,6 @@ final class SystemdKit extends AdapterKit
             if (ctx.epoch() > 0) { // otherwise an administrator asks, and the node's next check must see the same
                 history.note(state);
                 history.noteWatchdog(unit, state);
-            }
-            if (!state.mainPid().isEmpty() && ctx instanceof HostContext host) {
-                host.foundMainProcess(Long.parseLong(state.mainPid()));
             }
             String words = unit + " is " + state.words();
             if (state.isOut()) {

@@ -31,9 +31,6 @@ public interface HostContext extends MarkedContext {
     /** Notes that a check fails because the service is not there at all, unlike one that runs and is sick. */
     void foundNoService();
 
-    /** Notes the main process of a service that another program has started, so that ark can wake it, or end it if it hangs. */
-    void foundMainProcess(long pid);
-
     /** Notes that the kit has sent a signal, so that ark sends no second one. */
     void signalled(long pid, Signals.Signal signal);
 

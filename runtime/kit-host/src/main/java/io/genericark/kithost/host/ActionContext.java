@@ -465,14 +465,6 @@ final class ActionContext implements HostContext {
     }
 
     @Override
-    public void foundMainProcess(long pid) {
-        Supervision current = supervision;
-        if (current != null) {
-            current.foundMainProcess(pid);
-        }
-    }
-
-    @Override
     public void signalled(long pid, Signals.Signal signal) {
         Supervision current = supervision;
         if (request.action().changes() && current != null) {

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a service hangs, and what its processes have done since it stopped answering. One check without an answer may be a stall, unless the
- * core orders a repair after it. For one action at a time.
+ * Whether a service hangs, and what its processes have done since it stopped answering. Only the core knows when a silence is a hang, because
+ * it has the policy and the stalls of the node. For one action at a time.
  */
 final class Silence {
     private record Beginning(long nanos, Set<ProcessHandle> processes, ProcessWork work) {}
@@ -25,9 +25,7 @@ final class Silence {
 
     /** Notes a regular check. A hung process that a recover has left may fail the check in another way. */
     void checked(Outcome outcome) {
-        if (outcome == Outcome.UNANSWERED && lasts()) {
-            isHang = true;
-        } else if (outcome == Outcome.UNANSWERED) {
+        if (outcome == Outcome.UNANSWERED && !lasts()) {
             Set<ProcessHandle> silent = processes.get();
             beginning = new Beginning(Boottime.nanos(), silent, ProcessWork.of(silent));
             isHang = false;
@@ -36,7 +34,8 @@ final class Silence {
         }
     }
 
-    void repairOrdered() {
+    /** The core acts on a failure. */
+    void hasFailed() {
         isHang = lasts();
     }
 

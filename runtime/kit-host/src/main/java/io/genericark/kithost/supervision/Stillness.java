@@ -28,6 +28,10 @@ final class Stillness {
 
     /** The work between two readings. */
     record Interval(long millis, ProcessWork work) {
+        boolean isBusy() {
+            return work.cpuMillis() * 1_000 > millis * IDLE_CPU_MILLIS_PER_SECOND;
+        }
+
         /** The time that the service has had. */
         long ownMillis() {
             long counted = Math.min(millis, LONGEST_INTERVAL_MILLIS);

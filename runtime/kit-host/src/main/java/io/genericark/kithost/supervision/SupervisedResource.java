@@ -12,10 +12,10 @@ import io.genericark.process.Signals;
 import io.genericark.release.ReleaseFiles;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What the kit-host keeps of a resource between its actions. It can all be lost. For one action at a time. */
@@ -25,7 +25,6 @@ public final class SupervisedResource {
     private final ServiceProcesses processes;
     private final DaemonOutput output = new DaemonOutput();
     private final Silence silence = new Silence(this::everyProcess);
-    private volatile Optional<ProcessHandle> foreignMain = Optional.empty();
     private final DaemonFamily family;
     private StartedProcesses started;
     private Answer whenStopped = Answer.NOT_ASKED;
@@ -55,16 +54,10 @@ public final class SupervisedResource {
         return processes;
     }
 
-    void setForeignMain(long pid) {
-        foreignMain = ProcessHandle.of(pid);
-    }
-
-    /** Includes those that another program has started for it, as systemd does. */
     Set<ProcessHandle> everyProcess() {
-        Set<ProcessHandle> all = new HashSet<>(
-                ServiceProcesses.withDescendants(foreignMain.stream().toList()));
-        processes.all().forEach(pid -> ProcessHandle.of(pid).ifPresent(all::add));
-        return all;
+        return processes.all().stream()
+                .flatMap(pid -> ProcessHandle.of(pid).stream())
+                .collect(Collectors.toSet());
     }
 
     /** Lets frozen processes run, and returns them. */

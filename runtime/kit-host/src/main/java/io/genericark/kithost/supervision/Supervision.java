@@ -1,6 +1,7 @@
 package io.genericark.kithost.supervision;
 
 import io.genericark.api.Ability;
+import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitException;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.KitAction;
@@ -72,11 +73,6 @@ public abstract sealed class Supervision permits DaemonSupervision, DelegatingSu
     /** The kit has sent a signal. Called by the thread of its action, while this action waits for that one. */
     public abstract void signalled(long pid, Signals.Signal signal);
 
-    /** Another program has started the service, whose main process this is. Any thread. */
-    public final void foundMainProcess(long pid) {
-        resource.setForeignMain(pid);
-    }
-
     /** See {@link io.genericark.kitclient.protocol.MarkedContext#tryFollowing}. Any thread. */
     public boolean tryFollowing(List<Path> outputFiles) {
         return false;
@@ -89,7 +85,7 @@ public abstract sealed class Supervision permits DaemonSupervision, DelegatingSu
         if (action == KitAction.RESTORE) {
             resource.beforeRestore();
         } else if (action.changes()) {
-            beforeStopOrRepair(calls.request());
+            beforeStopOrRepair(calls);
         }
         return switch (action) {
             case RESTORE, RECOVER -> start(calls);
@@ -104,20 +100,26 @@ public abstract sealed class Supervision permits DaemonSupervision, DelegatingSu
     /**
      * Wakes frozen processes, which act on no request, and watches hung ones. The silence of a frozen service says nothing about how it stops.
      */
-    private void beforeStopOrRepair(ActionRequest request) {
+    private void beforeStopOrRepair(KitCalls calls) {
+        ActionRequest request = calls.request();
         boolean isRepair = request.action() == KitAction.RECOVER;
         if (isRepair && resource.hasDrifted()) {
             return;
         } else if (isRepair) {
             resource.endStop();
-            resource.silence().repairOrdered();
+        }
+        if (isRepair || request.facts().check().hasFailed()) {
+            resource.silence().hasFailed();
         }
         woken = resource.wake();
         if (!woken.isEmpty()) {
             resource.silence().end();
         }
+        // a server in a long command, such as Redis, saves only afterwards
+        boolean hasSlowStop = calls.timeouts().remove().compareTo(ActionTimeouts.DEFAULT.remove()) > 0;
         hangWatch = resource.silence()
                 .ofHang()
+                .filter(silence -> !(hasSlowStop && silence.isBusy()))
                 .map(silence -> HangWatch.start(
                         request.tag(),
                         request.action(),

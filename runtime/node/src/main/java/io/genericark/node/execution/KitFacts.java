@@ -18,6 +18,7 @@ import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Probe;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.ResourceState;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.candidates.Patience;
 import io.genericark.core.rules.scheduler.PlannedMoves;
@@ -67,7 +68,8 @@ final class KitFacts {
                                 resource.policy().checkAfterRemove().name()),
                         whenStopped(state.trackingOf(tag)),
                         state.trackingOf(tag).runsByProcesses(),
-                        probe(resource.policy().probe())),
+                        probe(resource.policy().probe()),
+                        state.statusOf(tag, settings.self()).state() == ResourceState.OSF),
                 lostNodes(settings, state, resource),
                 Optional.of(timeouts(resource.policy())),
                 ended(state, tag, LastOwner.Ending.STOPPED),

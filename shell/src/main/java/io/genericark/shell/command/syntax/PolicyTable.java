@@ -124,7 +124,7 @@ public final class PolicyTable {
                             Policy::withRecoverTimeoutMillis,
                             """
             How long the kit may take to repair the resource on the same node.
-            A `recover` that takes longer is stopped and counts as failed. For a kit without `recover`, it has no effect."""),
+            A `recover` that takes longer is stopped and counts as failed. For a daemon, more than two minutes also declare a slow restart."""),
                     new Row<>(
                             "local-recovery",
                             PolicyType.oneOf(LocalRecovery.class),
