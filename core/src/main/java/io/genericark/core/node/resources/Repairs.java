@@ -79,24 +79,28 @@ final class Repairs {
         return Candidates.hasAnother(step.cluster, Hierarchies.of(step.cluster, resource.tag()));
     }
 
-    /** The failure of a restart's start ends the repairs, and is reported as the failure that it was to repair. */
+    /** A restart whose start fails is a repair that has failed. */
     static LocalResource afterRestart(LocalResource local) {
         var cause = local.repair().cause();
         if (cause == null || local.repair().stage() != Stage.STARTING) {
             return local;
         }
-        var reason = notHelped(cause, local.state().reason());
-        var ended = exhausted(local).withRepair(RepairProgress.NONE);
+        var reason = failedRestart(local.state().reason(), cause);
+        var ended = local.withRepair(RepairProgress.NONE);
         if (local.state() instanceof LocalState.Failed) {
-            return ended.failed(cause.action(), reason);
+            return ended.failed(Action.RECOVER, reason);
         }
         return local.state() instanceof LocalState.NotStarted
-                ? ended.with(new LocalState.NotStarted(cause.action(), reason))
+                ? ended.with(new LocalState.NotStarted(Action.RECOVER, reason))
                 : local;
     }
 
-    private static String notHelped(LocalState.Failed cause, String why) {
-        return cause.reason() + " (a restart did not help: " + why + ")";
+    private static String failedRestart(String why, LocalState.Failed cause) {
+        return withCause("the restart failed: " + why, cause.action(), cause.reason());
+    }
+
+    private static String withCause(String why, Action check, String found) {
+        return why + "; " + check.word() + " before that: " + found;
     }
 
     /** The failed resource gets no further repair. */
@@ -122,7 +126,7 @@ final class Repairs {
                     .filter(state -> state instanceof LocalState.Blocked && DeferredFailure.mayReact(step, resource))
                     .findFirst()
                     .ifPresent(blocked -> ResourceReconciler.giveUp(
-                            step, resource, placement, cause.action(), notHelped(cause, blocked.reason())));
+                            step, resource, placement, Action.RECOVER, failedRestart(blocked.reason(), cause)));
         }
         return all;
     }
@@ -164,8 +168,7 @@ final class Repairs {
     static LocalResource recovered(NodeStep step, Resource resource, LocalResource local, ActionResult result) {
         var check = local.state() instanceof LocalState.Failed failed ? failed.action() : Action.QUICK_CHECK;
         var warning = result.warning().isEmpty() ? "" : result.warning() + "; ";
-        var reason = warning + result.reason() + "; " + check.word() + " before that: "
-                + local.state().reason();
+        var reason = withCause(warning + result.reason(), check, local.state().reason());
         return switch (result.outcome()) {
             case OK -> {
                 var until = isDaemon(local) || resource.policy().probe().exists()

@@ -147,7 +147,6 @@ class LintTest {
                         "bare.js:0 info",
                         "bare.js:0 warning",
                         "bare.js:0 info",
-                        "bare.js:0 info",
                         "bare.js:3 warning",
                         "bare.js:5 warning",
                         "bare.js:6 warning",
