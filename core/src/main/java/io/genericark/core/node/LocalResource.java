@@ -94,6 +94,8 @@ public record LocalResource(
     public Message note() {
         if (state instanceof LocalState.Restored restored) {
             return restored.note();
+        } else if (state instanceof LocalState.Failed failed) {
+            return failed.note();
         }
         if (!(state instanceof LocalState.In in)) {
             return state instanceof LocalState.Silent silent ? silent.message() : Message.dynamic(state.reason());

@@ -93,8 +93,16 @@ public sealed interface LocalState {
         }
     }
 
-    /** An action failed. */
-    record Failed(Action action, String reason) implements LocalState {}
+    /**
+     * An action failed, or the service hangs.
+     *
+     * @param note the reason for the status
+     */
+    record Failed(Action action, String reason, Message note) implements LocalState {
+        public Failed(Action action, String reason) {
+            this(action, reason, Message.dynamic(reason));
+        }
+    }
 
     /** A maintenance holds back the reaction to a failure, which is {@link Failed} or {@link NotStarted}; see {@code DeferredFailure}. */
     public record Deferred(LocalState failure, long nextCheckNanos) implements LocalState {

@@ -1,5 +1,6 @@
 package io.genericark.core.node.resources;
 
+import io.genericark.core.MessageId;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.LocalResource;
@@ -245,8 +246,10 @@ public final class ActionOutcomes {
             case LocalState.Unsure _, LocalState.Recovered _, LocalState.Silent _, LocalState.Blocked _ ->
                 ResourceState.ILLSTATE;
             case LocalState.In _ -> local.note().isEmpty() ? ResourceState.ISP : ResourceState.ISU;
-            case LocalState.Failed _, LocalState.Deferred _, LocalState.NotStarted _, LocalState.GaveWay _ ->
-                ResourceState.OSF;
+            // a silent service may still serve others, as on a starved node
+            case LocalState.Failed failed ->
+                failed.note().is(MessageId.SERVICE_SILENT) ? ResourceState.ILLSTATE : ResourceState.OSF;
+            case LocalState.Deferred _, LocalState.NotStarted _, LocalState.GaveWay _ -> ResourceState.OSF;
             case LocalState.Stopping stop -> stop.reason().isEmpty() ? known.state() : ResourceState.OSF;
         };
     }

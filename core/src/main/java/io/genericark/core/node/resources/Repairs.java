@@ -1,5 +1,6 @@
 package io.genericark.core.node.resources;
 
+import io.genericark.core.MessageId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionResult;
@@ -54,6 +55,9 @@ final class Repairs {
         if (!DeferredFailure.mayReact(step, resource)) {
             step.locals.put(resource.tag(), DeferredFailure.of(step, resource, local, failed));
         } else if (!isDue(step, resource, local)) {
+            if (failed.note().is(MessageId.SERVICE_SILENT)) { // from now on, the log has it as failed
+                step.locals.put(resource.tag(), local.failed(failed.action(), failed.reason()));
+            }
             ResourceReconciler.giveUp(step, resource, placement, failed.action(), failed.reason());
         } else if (ResourceReconciler.areChildrenIn(step, resource)) {
             step.locals.put(resource.tag(), local.attempted().withRepair(new RepairProgress(Stage.ON_TRIAL, failed)));

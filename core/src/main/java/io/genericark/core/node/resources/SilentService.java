@@ -1,5 +1,7 @@
 package io.genericark.core.node.resources;
 
+import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.CheckStreak;
@@ -89,7 +91,10 @@ final class SilentService {
     }
 
     private static LocalState.Failed failure(CheckStreak checks, String why) {
-        return new LocalState.Failed(Action.QUICK_CHECK, "no answer, " + checks.unanswered() + " in a row: " + why);
+        return new LocalState.Failed(
+                Action.QUICK_CHECK,
+                "no answer, " + checks.unanswered() + " in a row: " + why,
+                Message.of(MessageId.SERVICE_SILENT, checks.unanswered(), Message.unstructured(why)));
     }
 
     /** Handles a service that has not answered since its start. A repair would only repeat that start. */

@@ -35,7 +35,7 @@ class ConformanceTest {
 
         assertThat(results).singleElement().satisfies(result -> {
             assertThat(result.verdict()).isEqualTo(Verdict.PASS);
-            assertThat(result.text()).startsWith("quickCheck returned FAILED");
+            assertThat(result.text()).startsWith("quickCheck returned UNANSWERED");
         });
     }
 
