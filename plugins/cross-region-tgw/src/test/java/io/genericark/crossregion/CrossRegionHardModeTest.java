@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import software.amazon.awssdk.services.ec2.model.AddPrefixListEntry;
 
-@Tag("ci")
+@Tag("long")
 final class CrossRegionHardModeTest extends HardModeContract {
 
     @Override

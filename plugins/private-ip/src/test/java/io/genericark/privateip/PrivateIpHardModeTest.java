@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
-@Tag("ci")
+@Tag("long")
 final class PrivateIpHardModeTest extends HardModeContract {
 
     @Override

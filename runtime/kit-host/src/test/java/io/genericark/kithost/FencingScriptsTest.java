@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scripts that shut nodes down need neither restore nor remove, and only a clear success counts. */
-@Tag("ci")
+@Tag("long")
 class FencingScriptsTest {
 
     @Test

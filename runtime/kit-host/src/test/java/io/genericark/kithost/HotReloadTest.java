@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The life of a script in a real kit-host: made, edited, broken, mended, deleted, while actions run. */
-@Tag("ci")
+@Tag("long")
 class HotReloadTest {
 
     /** A kind of script, and how one says {@code word} when it is checked, and waits for the file {@code go}. */
@@ -157,14 +157,12 @@ class HotReloadTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "JAVASCRIPT")
     void anEditedFileInPythonIsPickedUpToo(Kind kind) throws IOException {
         anEditedFileIsPickedUp(kind);
     }
 
     @ParameterizedTest
-    @Tag("long")
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "JAVASCRIPT")
     void aRunningActionInPythonGoesOnToo(Kind kind) throws IOException {
         aRunningActionGoesOn(kind);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** PF4J jars built here and run in real kit-host processes; some end theirs. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("ci")
+@Tag("long")
 class JarKitTest {
 
     private static final String KIT = """

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is left when a kit-host ends, whoever ended it. */
-@Tag("ci")
+@Tag("long")
 class KitHostDeathTest {
 
     @TempDir

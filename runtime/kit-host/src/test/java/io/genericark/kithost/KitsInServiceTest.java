@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files of a kit change under a resource that a real kit-host has restored. */
-@Tag("ci")
+@Tag("long")
 class KitsInServiceTest {
     private static final String HELD_BACK = "the previous version stays in use";
 

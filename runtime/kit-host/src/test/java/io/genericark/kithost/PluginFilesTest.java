@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of kit jars as files, and the trial that each has to pass first. */
-@Tag("ci")
+@Tag("long")
 class PluginFilesTest {
 
     private static final String KIT = """

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** What scripts in each language are told about a replicated resource, and what their {@code position} and {@code lead} may answer. */
-@Tag("ci")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReplicatedScriptsTest {
 

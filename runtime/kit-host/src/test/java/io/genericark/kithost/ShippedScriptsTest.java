@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A kit-host with two directories of scripts: the node's own, and that of the program. */
-@Tag("ci")
+@Tag("long")
 class ShippedScriptsTest {
     @TempDir
     private Path root = Path.of("");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kits that load for as long as the test wants, in a real kit-host. */
-@Tag("ci")
+@Tag("long")
 class SlowKitsTest {
     /** Notes that it is loading, and ends when the test lets it. */
     private static final String SLOW = """

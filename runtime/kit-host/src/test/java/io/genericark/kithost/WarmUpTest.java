@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kit jars that can warm up, in a real kit-host process: one does, one never ends with it, one breaks, and one is not used. */
-@Tag("ci")
+@Tag("long")
 class WarmUpTest {
 
     /** Healthy once warmed up, on a thread that has the jar's class loader. */

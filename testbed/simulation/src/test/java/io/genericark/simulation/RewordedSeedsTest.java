@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("long")
 class RewordedSeedsTest {
     private static final int SEEDS = Math.ceilDiv(Integer.getInteger("ark.seeds", 2_000), 10);
     private static final int FIRST_SEEDS = Math.ceilDiv(SEEDS, 10);
@@ -33,7 +33,6 @@ class RewordedSeedsTest {
     }
 
     @Test
-    @Tag("long")
     void soDoTheRemainingSeeds() throws ReflectiveOperationException {
         assertDecideAsBefore(FIRST_SEEDS, SEEDS);
     }

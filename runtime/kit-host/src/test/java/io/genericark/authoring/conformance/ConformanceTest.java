@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses real kit-hosts: the samples keep every promise, and a kit that breaks one gets a report that names it. */
-@Tag("ci")
+@Tag("long")
 class ConformanceTest {
 
     @TempDir
@@ -55,7 +55,6 @@ class ConformanceTest {
     }
 
     @Test
-    @Tag("long")
     void twoResourcesOfOneKitMayWriteToTheSameLog() throws Exception {
         var first = FreePort.next();
         var second = FreePort.next();
@@ -123,7 +122,6 @@ class ConformanceTest {
     }
 
     @Test
-    @Tag("long")
     void theSampleForLifeKeeperKeepsEveryPromise() throws Exception {
         var subject = sample(
                 "lifekeeper-sample",
@@ -140,7 +138,6 @@ class ConformanceTest {
     }
 
     @Test
-    @Tag("long")
     void aPidFileThatTwoResourcesShareIsFound() throws Exception {
         var scripts = Files.createDirectories(directory.resolve("scripts"));
         Files.writeString(scripts.resolve("shared.js"), """
@@ -168,7 +165,6 @@ class ConformanceTest {
     }
 
     @Test
-    @Tag("long")
     void aServerThatEndsWithTheResourceThatStartedItIsFound() throws Exception {
         var scripts = Files.createDirectories(directory.resolve("scripts"));
         Files.writeString(scripts.resolve("shared.js"), """
@@ -194,7 +190,6 @@ class ConformanceTest {
     }
 
     @Test
-    @Tag("long")
     void aRepeatedRestoreThatInterruptsTheServiceIsSaidToDoSo() throws Exception {
         var scripts = Files.createDirectories(directory.resolve("scripts"));
         Files.writeString(scripts.resolve("restarts.js"), """
@@ -212,7 +207,6 @@ class ConformanceTest {
     }
 
     @Test
-    @Tag("long")
     void aHelperOfTheStartMayEndWhenTheKitHostIsReplaced() throws Exception {
         var scripts = Files.createDirectories(directory.resolve("scripts"));
         Files.writeString(scripts.resolve("helped.js"), """
@@ -261,7 +255,6 @@ class ConformanceTest {
     }
 
     @Test
-    @Tag("long")
     void aCommandCanBreakWhatNoProcessStandsFor() throws Exception {
         var flag = directory.resolve("flag");
         var scripts = fileKit(flag, "export function recover(ctx) { restore(ctx); }");
@@ -277,7 +270,6 @@ class ConformanceTest {
     }
 
     @Test
-    @Tag("long")
     void aRecoverThatDoesNothingIsFound() throws Exception {
         var flag = directory.resolve("flag");
         var scripts = fileKit(flag, "export function recover(ctx) {}");
@@ -303,7 +295,6 @@ class ConformanceTest {
     }
 
     @Test
-    @Tag("long")
     void aCheckThatRepeatsWhatOnlyARestoreNeedsIsFound() throws Exception {
         var needed = Files.createFile(directory.resolve("needed"));
         var scripts = Files.createDirectories(directory.resolve("scripts"));

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What `ark kit new` writes works as it is: lint finds nothing, and it keeps every promise in a real kit-host. */
-@Tag("ci")
+@Tag("long")
 class KitTemplateTest {
 
     private static final ApiRepository REPOSITORY = new ApiRepository(Path.of("/opt/ark & more/maven"));
@@ -46,7 +46,6 @@ class KitTemplateTest {
     private Path directory;
 
     @Test
-    @Tag("long")
     void aKitInJavaScriptKeepsEveryPromise() throws Exception {
         var files = KitTemplate.JS.write(NAMES, directory);
 
@@ -55,7 +54,6 @@ class KitTemplateTest {
     }
 
     @Test
-    @Tag("long")
     void aKitInPythonKeepsEveryPromiseOnTheSystemsPython() throws Exception {
         KitTemplate.PYTHON.write(NAMES, directory);
 
@@ -63,7 +61,6 @@ class KitTemplateTest {
     }
 
     @Test
-    @Tag("long")
     void aKitInPythonKeepsOnGraalPyWhateverPromiseNeedsOneKitHostOnly() throws Exception {
         KitTemplate.PYTHON.write(NAMES, directory);
 
@@ -76,7 +73,6 @@ class KitTemplateTest {
     }
 
     @Test
-    @Tag("long")
     void aKitOfExecutablesKeepsEveryPromise() throws Exception {
         var files = KitTemplate.EXECUTABLE.write(NAMES, directory);
 
@@ -85,7 +81,6 @@ class KitTemplateTest {
     }
 
     @Test
-    @Tag("long")
     void aProjectInJavaIsBuiltKeepsItsContractAndEveryPromise() throws Exception {
         KitTemplate.JAVA.write(NAMES, directory);
         var project = new JavaProject(directory.resolve("my-service"));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
+@Tag("long")
 class ScriptEnginesTest {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
