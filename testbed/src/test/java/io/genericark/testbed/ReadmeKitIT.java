@@ -91,7 +91,7 @@ class ReadmeKitIT {
     }
 
     @Test
-    void theKitWithoutATypeFailsOverAfterEveryFault() throws Exception {
+    void theKitWithoutATypeIsRestartedOrFailsOverAfterEveryFault() throws Exception {
         Prerequisites.requireProgram("python3", "python3");
         try (var nodes = start(UNDECLARED_KIT, "shopctl", SHOPCTL)) {
             cluster = nodes;
@@ -101,6 +101,12 @@ class ReadmeKitIT {
                     .contains("shop is in service on node-a")
                     .doesNotContain("warning");
 
+            var first = pid(A);
+            Signals.process(first, Signals.Signal.KILL);
+            eventually().ignoreExceptions().until(() -> pid(A) != first && isListening());
+            awaitOnly(A);
+
+            ark("resource set shop --policy local-recovery=off");
             Signals.process(pid(A), Signals.Signal.KILL);
             awaitOnly(B);
             awaitAnswer(cluster.node(B), "status shop", "the check of shop passes on its former owner node-a");
