@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kits as they come to mind first, in a real kit-host with the sandboxed Python. */
-@Tag("ci")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ObviousScriptsTest {
     private static final String JS = """
