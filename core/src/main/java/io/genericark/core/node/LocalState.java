@@ -102,6 +102,14 @@ public sealed interface LocalState {
         public Failed(Action action, String reason) {
             this(action, reason, Message.dynamic(reason));
         }
+
+        /** The service has left this many checks in a row unanswered. */
+        public static Failed hung(int checks, String why) {
+            return new Failed(
+                    Action.QUICK_CHECK,
+                    "no answer, " + checks + " in a row: " + why,
+                    Message.of(MessageId.SERVICE_SILENT, checks, Message.unstructured(why)));
+        }
     }
 
     /** A maintenance holds back the reaction to a failure, which is {@link Failed} or {@link NotStarted}; see {@code DeferredFailure}. */

@@ -19,9 +19,9 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.state.Hierarchies;
-import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The one way to repair a resource, whether its check has failed, it hangs, or its main process has died.
@@ -116,7 +116,7 @@ final class Repairs {
      * The members that are to be stopped for a restart. One whose stop is blocked cannot be started again, so its hierarchy is given up.
      */
     static Set<Tag> toStop(NodeStep step, Hierarchy hierarchy, Placement placement) {
-        var all = new HashSet<Tag>();
+        var all = new TreeSet<Tag>();
         for (var tag : hierarchy.members()) {
             var resource = step.cluster.resources().get(tag);
             if (resource == null || !isStopping(step, resource) || placement.phase() != Phase.PLACED) {

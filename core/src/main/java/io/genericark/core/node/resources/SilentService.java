@@ -1,12 +1,11 @@
 package io.genericark.core.node.resources;
 
-import io.genericark.core.Message;
-import io.genericark.core.MessageId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.CheckStreak;
 import io.genericark.core.node.LocalResource;
 import io.genericark.core.node.LocalState;
+import io.genericark.core.node.LocalState.Failed;
 import io.genericark.core.node.NodeStep;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Action;
@@ -83,18 +82,11 @@ final class SilentService {
         }
         var checks = counted(step, resource, local);
         if (hangs(step, resource.policy(), checks)) {
-            return local.with(failure(checks, why), checks);
+            return local.with(Failed.hung(checks.unanswered(), why), checks);
         }
         var next = Objects.requireNonNull(local.running()).startedNanos() + paceNanos(resource);
         return local.unanswered(
                 step.now, Math.max(step.now, next), checks, resource.policy().unansweredToAct(), why);
-    }
-
-    private static LocalState.Failed failure(CheckStreak checks, String why) {
-        return new LocalState.Failed(
-                Action.QUICK_CHECK,
-                "no answer, " + checks.unanswered() + " in a row: " + why,
-                Message.of(MessageId.SERVICE_SILENT, checks.unanswered(), Message.unstructured(why)));
     }
 
     /** Handles a service that has not answered since its start. A repair would only repeat that start. */
@@ -104,7 +96,7 @@ final class SilentService {
                 ? local.with(
                         new LocalState.Silent(step.now + STAY_NANOS, ActionOutcomes.nextCheck(step, resource), why),
                         checks)
-                : Repairs.exhausted(local.with(failure(checks, why), checks));
+                : Repairs.exhausted(local.with(Failed.hung(checks.unanswered(), why), checks));
     }
 
     /** Handles a check that showed nothing new about a silent service. */
@@ -121,9 +113,10 @@ final class SilentService {
         }
         var isOver = step.hasReached(silent.untilNanos()) && step.keeps(Safeguard.SILENT_STAY_ENDS);
         if (isOver || !hasFailedEverywhereElse(step, resource)) {
-            var failed = Repairs.exhausted(local.with(failure(local.streak(), silent.why()), local.streak()));
+            var hung = Failed.hung(local.streak().unanswered(), silent.why());
+            var failed = Repairs.exhausted(local.with(hung, local.streak()));
             step.locals.put(resource.tag(), failed);
-            Repairs.drive(step, resource, failure(local.streak(), silent.why()), placement);
+            Repairs.drive(step, resource, hung, placement);
         } else if (step.hasReached(silent.nextCheckNanos())) {
             ResourceReconciler.start(step, resource, Action.QUICK_CHECK, placement);
         }
