@@ -2,11 +2,14 @@ package io.genericark.testbed;
 
 import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
+import static io.genericark.testbed.TestCluster.accepted;
 import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.LocalRecovery;
 import io.genericark.process.Signals.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,6 +107,9 @@ class ForcedStopIT {
         var worker = new Tag("worker");
         try (var cluster = cluster()) {
             startOnA(cluster, List.of(worker));
+            accepted(
+                    cluster.node(A),
+                    new Command.SetPolicy(worker, ScriptCluster.POLICY.withLocalRecovery(LocalRecovery.OFF)));
 
             Files.delete(directory.resolve("worker.node-a"));
             cluster.awaitInService(worker, B);

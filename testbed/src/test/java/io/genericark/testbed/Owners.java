@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Who acts for a resource, read from the operating system again and again by a thread of its own: the processes that
  * carry the resource's mark and a node's mark, the service itself and every action of its kit. The cluster is never
- * asked. A frozen process does not act.
+ * asked. A frozen process does not act. Nor does a check without an epoch, by which a former owner looks for a copy.
  *
  * <p>A scan takes a while, so two nodes in one scan are not two at one time. The clock is read, and both are looked at
  * again. What was seen before and after that reading was alive at it, however long this thread has waited in between.
@@ -60,8 +60,9 @@ final class Owners implements AutoCloseable {
     private Map<Long, String> actingAmong(List<Long> marked) {
         var seen = new TreeMap<Long, String>();
         for (var pid : marked) {
-            if (acts(pid)) {
-                ProcFiles.variable(pid, "ARK_GUARD").ifPresent(node -> seen.put(pid, node));
+            var variables = ProcFiles.variables(pid);
+            if (acts(pid) && !onlyLooks(variables) && variables.containsKey("ARK_GUARD")) {
+                seen.put(pid, variables.get("ARK_GUARD"));
             }
         }
         return seen;
@@ -69,6 +70,10 @@ final class Owners implements AutoCloseable {
 
     private static boolean acts(long pid) {
         return ProcFiles.isAlive(pid) && ProcFiles.state(pid) != 'T';
+    }
+
+    private static boolean onlyLooks(Map<String, String> variables) {
+        return "quickCheck".equals(variables.get("ARK_ACTION")) && "0".equals(variables.get("ARK_EPOCH"));
     }
 
     private void watch() {

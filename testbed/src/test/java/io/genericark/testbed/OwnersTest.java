@@ -38,8 +38,23 @@ class OwnersTest {
         }
     }
 
+    @Test
+    void aCheckActsOnlyWithAnEpoch() throws IOException {
+        try (var owners = Owners.watching(TAG)) {
+            act("node-a", TAG, Map.of("ARK_ACTION", "quickCheck", "ARK_EPOCH", "0"));
+            act("node-b", TAG, Map.of("ARK_ACTION", "quickCheck", "ARK_EPOCH", "1"));
+
+            eventually().untilAsserted(() -> assertThat(owners.now()).containsExactly("node-b"));
+        }
+    }
+
     private long act(String node, String tag) throws IOException {
+        return act(node, tag, Map.of());
+    }
+
+    private long act(String node, String tag, Map<String, String> variables) throws IOException {
         var builder = new ProcessBuilder("cat");
+        builder.environment().putAll(variables);
         builder.environment().putAll(Map.of("ARK_GUARD", node, "ARK_TAG", tag));
         started.add(builder.start());
         return started.getLast().pid();

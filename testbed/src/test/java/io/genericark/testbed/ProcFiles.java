@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -32,13 +33,15 @@ final class ProcFiles {
         return read(pid, "cmdline").replace('\0', ' ').strip();
     }
 
+    static Map<String, String> variables(long pid) {
+        return Arrays.stream(read(pid, "environ").split("\0", -1))
+                .map(entry -> entry.split("=", 2))
+                .filter(entry -> entry.length == 2)
+                .collect(Collectors.toMap(entry -> entry[0], entry -> entry[1], (first, _) -> first));
+    }
+
     static Optional<String> variable(long pid, String name) {
-        var environment = '\0' + read(pid, "environ") + '\0';
-        var key = '\0' + name + '=';
-        var at = environment.indexOf(key);
-        return at < 0
-                ? Optional.empty()
-                : Optional.of(environment.substring(at + key.length(), environment.indexOf('\0', at + 1)));
+        return Optional.ofNullable(variables(pid).get(name));
     }
 
     /** {@code R}, {@code S}, {@code T} for stopped, {@code Z} for a zombie; a blank for a process that is gone. */

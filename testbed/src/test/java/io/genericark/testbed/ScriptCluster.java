@@ -34,7 +34,7 @@ final class ScriptCluster implements AutoCloseable {
     static final List<NodeId> NODES = List.of(TestCluster.A, TestCluster.B, TestCluster.C);
 
     private static final AtomicInteger PORTS = new AtomicInteger(8_400);
-    private static final Policy POLICY =
+    static final Policy POLICY =
             new Policy(1_000, 1, 240_000, 60_000, 30_000, 240_000, LocalRecovery.ON, Switchback.INTELLIGENT);
 
     private final TreeMap<NodeId, TestNode> nodes = new TreeMap<>();
@@ -279,11 +279,9 @@ final class ScriptCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.values().forEach(TestNode::endAll);
-        eventually()
-                .until(() -> nodes.values().stream()
-                        .allMatch(node -> !node.isRunning()
-                                && node.marked().isEmpty()
-                                && node.guard().isEmpty()));
+        eventually().until(() -> {
+            nodes.values().forEach(TestNode::endAll); // again, because a process may fork just before its end
+            return nodes.values().stream().allMatch(TestNode::isGone);
+        });
     }
 }
