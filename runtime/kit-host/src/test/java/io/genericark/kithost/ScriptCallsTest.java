@@ -18,6 +18,7 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.Account;
+import io.genericark.testing.MountNamespace;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -469,6 +470,23 @@ class ScriptCallsTest {
         assertThat(value("[ctx.exists('%1$s'), ctx.removeFile('%1$s'), ctx.exists('%1$s'), ctx.readFile('%1$s')]"
                         .formatted(file)))
                 .isEqualTo("[true,true,false,null]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rw, No space left on device", "ro, Read-only file system"})
+    void aWriteThatTheDiskRefusesFailsTheCheckAndKeepsTheFile(String mode, String why) throws Exception {
+        try (var machine = new MountNamespace()) {
+            Path disk = Files.createDirectory(directory.resolve(mode + "-disk"));
+            machine.run("mount -t tmpfs -o size=64k small $1; echo old >$1/file; mount -o remount,$2 $1", disk, mode);
+            Path link = Files.createSymbolicLink(directory.resolve(mode), machine.fromOutside(disk));
+            String code = "ctx.writeFile('%s/file', 'x'.repeat(100000)); return true".formatted(link);
+
+            FromHost.Finished check = host.run("calls", QUICK_CHECK, "calls", Map.of("code", code), 1, TIMEOUT_MILLIS);
+
+            assertThat(link.resolve("file")).hasContent("old");
+            assertThat(check.outcome()).isEqualTo(Outcome.FAILED);
+            assertThat(check.reason()).contains(why);
+        }
     }
 
     @Test

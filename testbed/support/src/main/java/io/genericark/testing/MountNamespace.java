@@ -2,6 +2,7 @@ package io.genericark.testing;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,6 +31,11 @@ public final class MountNamespace implements AutoCloseable {
     /** The beginning of a command that runs in this namespace. */
     public List<String> enter() {
         return List.of("nsenter", "--mount=/proc/" + processes.getFirst().pid() + "/ns/mnt");
+    }
+
+    /** The name under which other processes reach this absolute path of the namespace. */
+    public Path fromOutside(Path inside) {
+        return Path.of("/proc/" + processes.getFirst().pid() + "/root" + inside);
     }
 
     /** Runs a shell script, which must succeed, and returns its output. The arguments are {@code $1} and so on. */

@@ -5,10 +5,10 @@ import io.genericark.api.KitException;
 import io.genericark.process.FileAccess;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -66,17 +66,35 @@ record FileCalls(KitContext ctx) {
             throw new IOException(target + " is a directory");
         }
         Files.createDirectories(parent);
-        Path fresh = Files.createTempFile(parent, ".ark-", ".new");
+        Path fresh = emptyFileNextTo(target, parent);
         try {
-            try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
-                channel.write(ByteBuffer.wrap(bytes));
-                channel.force(true);
+            try {
+                Files.write(fresh, bytes, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            } catch (IOException e) {
+                throw e instanceof FileSystemException ? e : diskFault(target, e.getMessage());
             }
             takeAttributes(target, fresh);
             FileAccess.CURRENT.move(fresh, target);
         } finally {
             Files.deleteIfExists(fresh);
         }
+    }
+
+    private static Path emptyFileNextTo(Path target, Path parent) throws IOException {
+        try {
+            return Files.createTempFile(parent, ".ark-", ".new");
+        } catch (AccessDeniedException e) {
+            throw e;
+        } catch (FileSystemException e) {
+            boolean isReadOnlyOrFull =
+                    !Files.isWritable(parent) || parent.toFile().getUsableSpace() < MAX_BYTES;
+            throw isReadOnlyOrFull ? diskFault(target, e.getReason()) : e;
+        }
+    }
+
+    /** Unlike a wrong path or mode, this says something about the node, so it fails a check. */
+    private static CallError diskFault(Path target, @Nullable String why) {
+        return new CallError(KitException.Kind.BROKEN, "cannot write " + target + ": " + why, "failed", null);
     }
 
     private static void takeAttributes(Path target, Path fresh) throws IOException {
