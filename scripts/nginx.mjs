@@ -81,7 +81,7 @@ function requireGoodConfiguration(ctx) {
   if (!test.ok) throw new ctx.KitError('DENIED', `the configuration is refused: ${firstLine(test.stderr)}`);
 }
 
-export function restore(ctx) {
+function start(ctx) {
   const other = stranger(ctx);
   if (other) {
     throw new ctx.KitError('DENIED', `another nginx uses ${ctx.param('pid-file')}, pid ${other}. Next: systemctl disable --now nginx`);
@@ -94,6 +94,10 @@ export function restore(ctx) {
   const started = nginx(ctx);
   if (!started.ok) throw new Error(`nginx did not start: ${firstLine(started.stderr)}`);
   ctx.waitUntil(() => master(ctx), { timeout: 5000, what: `a master of ${ctx.param('config')} in ${ctx.param('pid-file')}` });
+}
+
+export function restore(ctx) {
+  start(ctx);
   ctx.waitUntil(() => {
     const found = verdict(ctx);
     if (found) throw new Error(found.reason);
@@ -153,7 +157,7 @@ export function recover(ctx) {
     }
   }
   end(ctx);
-  restore(ctx);
+  start(ctx); // the next check tells whether that has helped, so that a full disk does not delay the failover
 }
 
 /** @returns {ark.Finding[]} */

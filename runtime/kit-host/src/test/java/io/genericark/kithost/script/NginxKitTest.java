@@ -109,6 +109,20 @@ class NginxKitTest extends SampleKitContract {
     }
 
     @Test
+    void recoverDoesNotWaitForAnAnswerThatARestartHasNotBrought() throws Exception {
+        kit().restore(resource());
+        Files.writeString(config, Files.readString(config).replace("return 200", "return 500"));
+        breakResource();
+
+        kit().recover(resource());
+
+        assertThat(kit().quickCheck(resource()))
+                .isInstanceOfSatisfying(
+                        Health.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("answers 500"));
+    }
+
+    @Test
     void itsLetGoStepEndsMasterAndWorkers() throws Exception {
         ContractContext resource = resource();
         kit().restore(resource);
