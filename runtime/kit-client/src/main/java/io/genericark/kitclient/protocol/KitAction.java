@@ -4,7 +4,9 @@ import io.genericark.api.Ability;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,6 +151,12 @@ public enum KitAction {
     public static final List<KitAction> FUNCTIONS = Arrays.stream(values())
             .filter(action -> action.script != Script.NONE)
             .toList();
+
+    /** The words of the actions that change nothing. Their processes end with them. */
+    public static final Set<String> READING_WORDS = Arrays.stream(values())
+            .filter(action -> !action.changes())
+            .map(KitAction::word)
+            .collect(Collectors.toUnmodifiableSet());
 
     /** What an action does. */
     private enum Effect {

@@ -11,12 +11,10 @@ import io.genericark.process.ProcessActivity;
 import io.genericark.process.ProcessStat;
 import io.genericark.process.ProcessTable;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +22,6 @@ import org.jspecify.annotations.Nullable;
  * at a time; reads the process table.
  */
 final class DaemonFamily {
-    /** What these leave is about to be killed. */
-    private static final Set<String> INSPECTIONS = Arrays.stream(KitAction.values())
-            .filter(action -> !action.changes())
-            .map(KitAction::word)
-            .collect(Collectors.toUnmodifiableSet());
-
     private final ServiceProcesses processes;
     private @Nullable Succession succession;
     private long startedNanos;
@@ -85,7 +77,7 @@ final class DaemonFamily {
         List<Long> roots = parents.keySet().stream()
                 .filter(pid -> !parents.containsKey(parents.get(pid)))
                 .filter(pid -> MarkedProcesses.valueOf(pid, "ARK_ACTION")
-                        .filter(INSPECTIONS::contains)
+                        .filter(KitAction.READING_WORDS::contains)
                         .isEmpty())
                 .sorted()
                 .toList();

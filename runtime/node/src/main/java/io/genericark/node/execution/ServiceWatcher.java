@@ -22,8 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,12 +36,6 @@ final class ServiceWatcher implements AutoCloseable {
 
     /** The most processes that are watched for one resource: each costs a file descriptor. */
     private static final int MOST_PROCESSES = 16;
-
-    /** The actions whose processes end with them. */
-    private static final Set<String> PASSING_ACTIONS = Stream.of(KitAction.values())
-            .filter(action -> !action.changes())
-            .map(KitAction::word)
-            .collect(Collectors.toUnmodifiableSet());
 
     private final Function<Tag, List<Long>> mainProcesses;
     private final Consumer<NodeEvent> events;
@@ -77,7 +69,7 @@ final class ServiceWatcher implements AutoCloseable {
     private static boolean mayBeTheService(long pid) {
         var action = MarkedProcesses.valueOf(pid, "ARK_ACTION");
         return action.isPresent()
-                ? !PASSING_ACTIONS.contains(action.get())
+                ? !KitAction.READING_WORDS.contains(action.get())
                 : ProcessHandle.of(pid).isPresent();
     }
 
