@@ -40,6 +40,17 @@ public interface Processes {
     /** Whether a process of {@link #startLeader} is in its groups yet. */
     boolean hasEnteredGroups(Process process);
 
+    /** What the guard starts for a release. */
+    enum Releaser {
+        /** A command, which may have only half a second. */
+        STEP,
+        /** A JVM that computes for seconds on all cores. */
+        KIT_HOST
+    }
+
+    /** Starts a leader that is urgent, but cannot keep the guard from resetting the machine on time. */
+    Process startReleaser(ProcessBuilder builder, Releaser kind) throws IOException;
+
     /** Starts a helper with low priority. */
     Process startInBackground(ProcessBuilder builder) throws IOException;
 

@@ -122,7 +122,8 @@ public final class ReleaseHost {
         builder.environment().keySet().removeAll(Release.MARKS);
         builder.environment().put(Release.GUARD, lines.getFirst());
         JavaOptions.hide(builder.environment());
-        var started = new Session(Processes.CURRENT.startLeader(builder, List.of()), new HashMap<>());
+        var started =
+                new Session(Processes.CURRENT.startReleaser(builder, Processes.Releaser.KIT_HOST), new HashMap<>());
         Threads.start("release host", () -> listen(started));
         return started;
     }

@@ -96,7 +96,7 @@ final class StepProcess {
         builder.environment().keySet().removeAll(Release.MARKS);
         builder.environment().putAll(variables);
         builder.environment().put("ARK_RELEASE_MILLIS", Long.toString(millisLeft));
-        return Processes.CURRENT.startLeader(builder, List.of());
+        return Processes.CURRENT.startReleaser(builder, Processes.Releaser.STEP);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.genericark.guard;
 
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.guard.ReleaseReport.Cause;
@@ -8,8 +9,10 @@ import io.genericark.process.MarkedProcesses;
 import io.genericark.process.NewThreads;
 import io.genericark.process.ProcessMarker;
 import io.genericark.process.Signals;
+import io.genericark.release.DefaultStep;
 import io.genericark.release.FailedRelease;
 import io.genericark.release.ReleaseFiles;
+import io.genericark.release.ReleaseHost;
 import io.genericark.release.ReleaseSteps;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,6 +128,28 @@ class GuardTest {
         guard.process().onExit().get();
         assertThat(held.isAlive()).isTrue();
         assertThat(directory.resolve("ran")).doesNotExist();
+    }
+
+    @Test
+    void whatTheGuardStartsCannotKeepItFromRunning() throws Exception {
+        require(new ProcessBuilder("chrt", "-f", "10", "true").start().waitFor() == 0, "no right to set priorities");
+        Guard guard = start(LossAction.KILL);
+        Path release = directory.resolve("release");
+        var files = new ReleaseFiles(release);
+        String say = "chrt -p $$ >" + directory + "/$0";
+        files.write("vip", steps("sh", "-c", say, "step"));
+        files.write(
+                "app",
+                steps(new DefaultStep(release.resolve("app.request"), true, false)
+                        .command()
+                        .toArray(String[]::new)));
+        ReleaseHost.describe(release, "host", List.of("sh", "-c", say, "host"));
+
+        guard.releaseAll(1);
+        next(news.releaseDone);
+
+        assertThat(directory.resolve("step")).content().contains("SCHED_RR", "priority: 9");
+        assertThat(directory.resolve("host")).content().contains("SCHED_OTHER");
     }
 
     @Test

@@ -24,15 +24,18 @@ import java.util.stream.Stream;
 
 /** Sessions, control groups and signals. */
 final class LinuxProcesses implements Processes {
-    /**
-     * Protects from the kernel's OOM killer and gives real-time priority, where that is permitted. A release step inherits the priority on
-     * purpose: it is just as urgent.
-     */
+    /** Protects from the kernel's OOM killer and gives real-time priority, where that is permitted. */
     private static final String GUARD_WRAPPER = """
             trap '' TERM INT HUP
             { echo -1000 >/proc/self/oom_score_adj; } 2>/dev/null
             if chrt -f 10 true 2>/dev/null; then exec chrt -f 10 "$@"; fi
             exec "$@"
+            """;
+
+    /** Leaves real-time priority for the node's own, so that the node keeps its vote meanwhile. */
+    private static final String NODE_PRIORITY_WRAPPER = """
+            { echo "$0" >/proc/self/autogroup; } 2>/dev/null
+            exec nice -n "$0" chrt --other 0 "$@"
             """;
 
     // of /proc/PID/stat, counted after the program's name
@@ -71,6 +74,19 @@ final class LinuxProcesses implements Processes {
     public Process startLeader(ProcessBuilder builder, List<ProcessMarker> marks) throws IOException {
         Account.addOwnLoginVariables(builder.environment());
         return builder.command(leaderCommand(builder.command(), marks)).start();
+    }
+
+    /** A real-time thread is never preempted by one of the same priority, so a step in a busy loop would stop the guard. */
+    @Override
+    public Process startReleaser(ProcessBuilder builder, Releaser kind) throws IOException {
+        if (isRealtime()) {
+            List<String> below = switch (kind) {
+                case STEP -> List.of("chrt", "--rr", "9");
+                case KIT_HOST -> List.of("sh", "-c", NODE_PRIORITY_WRAPPER, Integer.toString(NodePriority.NICE));
+            };
+            builder.command(joined(below, builder.command()));
+        }
+        return startLeader(builder, List.of());
     }
 
     @Override

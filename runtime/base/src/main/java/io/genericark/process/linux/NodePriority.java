@@ -21,7 +21,7 @@ import java.util.Set;
  */
 public final class NodePriority {
     /** About 28 times the weight of an ordinary thread. Not real-time: a busy node must not stop the machine. */
-    private static final int NICE = -15;
+    static final int NICE = -15;
 
     private static final int PRIO_PROCESS = 0;
     private static final Path SELF = Path.of("/proc/self");

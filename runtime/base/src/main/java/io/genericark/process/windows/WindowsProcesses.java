@@ -81,6 +81,11 @@ final class WindowsProcesses implements Processes {
     }
 
     @Override
+    public Process startReleaser(ProcessBuilder builder, Releaser kind) throws IOException {
+        return startLeader(builder, List.of());
+    }
+
+    @Override
     public List<String> leaderCommand(List<String> command, List<ProcessMarker> marks) {
         return new ArrayList<>(command);
     }
