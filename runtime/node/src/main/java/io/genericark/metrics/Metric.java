@@ -150,7 +150,7 @@ public enum Metric {
     FAILED_NODES(
             Kind.GAUGE,
             "ark_hierarchy_failed_nodes",
-            "Nodes on which the hierarchy has failed, and is not tried again until that is cleared.",
+            "Nodes on which the hierarchy has failed, and is tried only as a last resort until that is cleared.",
             "hierarchy"),
     RESOURCE_STATE(
             Kind.GAUGE,

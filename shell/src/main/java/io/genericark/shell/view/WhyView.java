@@ -202,7 +202,7 @@ public record WhyView(
         if (failed != null) {
             var millis = snapshot.millisToRetry(hierarchy);
             return millis < 0
-                    ? Message.of("not retried until cleared: {}", failed)
+                    ? Message.of("last resort until cleared: {}", failed)
                     : Message.of("next retry {}: {}", DurationText.in(millis), failed);
         }
         var obstacle = Candidates.obstacleOnRequest(snapshot.state(), hierarchy, node);
