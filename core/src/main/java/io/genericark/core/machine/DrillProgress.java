@@ -15,12 +15,11 @@ import io.genericark.core.drill.DrillResult;
 import io.genericark.core.drill.DrillRun;
 import io.genericark.core.drill.DrillStep;
 import io.genericark.core.placement.Phase;
-import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlannedMove.Kind;
-import io.genericark.core.resource.Action;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.scheduler.PlannedMoves;
+import io.genericark.core.rules.services.OwnerCommands;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
@@ -281,7 +280,7 @@ final class DrillProgress {
         return run.isIn(DrillCase::failsResource)
                 && node.equals(run.home())
                 && Hierarchies.of(tx.before, tag).members().contains(key)
-                && Placement.isGivenUpAfter(Action.QUICK_CHECK, why);
+                && OwnerCommands.isFailedCheck(why);
     }
 
     /**

@@ -1,11 +1,9 @@
 package io.genericark.core.placement;
 
 import io.genericark.core.Message;
-import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.SortedMaps;
 import io.genericark.core.Tag;
-import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
@@ -168,11 +166,6 @@ public record Placement(
 
     public Placement failedOn(NodeId node, Message reason) {
         return withFailedOn(SortedMaps.with(failedOn, node, reason));
-    }
-
-    /** Whether this entry of {@link #failedOn} says that the node gave up after that action. */
-    public static boolean isGivenUpAfter(Action action, Message why) {
-        return why.is(MessageId.GIVEN_UP) && why.values().getFirst().equals(Message.dynamic(action.word()));
     }
 
     public Placement cleared(NodeId node) {

@@ -8,18 +8,12 @@ import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.placement.Phase;
-import io.genericark.core.placement.Placement;
-import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Preconditions;
 import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Retries of a hierarchy that failed on every node that can take it: after a pause, which is twice as long each time.
@@ -41,28 +35,8 @@ public final class PlacementRetries {
                         && state.anyWanted(hierarchy)
                         && !FailoverQuestions.isOpen(state, hierarchy)
                         && !Maintenance.holdsRetries(state, hierarchy)
-                ? Candidates.best(state, hierarchy, placement.withFailedOn(keptFailures(state, hierarchy)))
+                ? Candidates.best(state, hierarchy, placement.withoutFailures())
                 : Optional.empty();
-    }
-
-    /**
-     * The node on which the service has just fallen sick is left out of the next round, if another one can be tried. Its start might succeed
-     * and never become healthy, which would take the whole time of a start.
-     */
-    private static SortedMap<NodeId, Message> keptFailures(ClusterState state, Hierarchy hierarchy) {
-        var placement = state.placementOf(hierarchy.key());
-        var kept = new TreeMap<>(placement.failedOn());
-        kept.values().removeIf(why -> !why.equals(placement.cause()) || !isSickness(why));
-        return state.has(Feature.OLD_FAILURES_HEAL)
-                        && Candidates.best(state, hierarchy, placement.withFailedOn(kept))
-                                .isPresent()
-                ? kept
-                : new TreeMap<>();
-    }
-
-    private static boolean isSickness(Message why) {
-        return Stream.of(Action.QUICK_CHECK, Action.DEEP_CHECK, Action.RECOVER)
-                .anyMatch(action -> Placement.isGivenUpAfter(action, why));
     }
 
     /**
@@ -99,9 +73,7 @@ public final class PlacementRetries {
         }
         var name = hierarchy.name();
         var seconds = placement.pauseMillis() / 1_000;
-        var kept = keptFailures(tx.state(), hierarchy);
-        var why = Message.of("{}; tried again after {} s", placement.cause(), seconds);
-        tx.placement(hierarchy, p -> p.forNextRetry(why).withFailedOn(kept));
+        tx.placement(hierarchy, p -> p.forNextRetry(Message.of("{}; tried again after {} s", p.cause(), seconds)));
         tx.info(name, MessageId.SERVICE_RETRIED, name, seconds);
     }
 }

@@ -172,6 +172,11 @@ public final class OwnerCommands {
                 && Candidates.hasAnother(tx.state(), hierarchy);
     }
 
+    /** True when a node has given a hierarchy up because of a quickCheck, by its entry in {@code Placement.failedOn}. */
+    public static boolean isFailedCheck(Message why) {
+        return why.is(MessageId.GIVEN_UP) && why.values().getFirst().equals(Message.dynamic(Action.QUICK_CHECK.word()));
+    }
+
     public static void released(ClusterTransaction tx, Command.Released c) {
         if (UnprotectedServices.maybeRecordRelease(tx, c)) {
             return;
