@@ -76,6 +76,11 @@ function verdict(ctx) {
 
 const answers = (ctx) => verdict(ctx) === null;
 
+function lacksItsBackend(ctx) {
+  const { status } = ctx.http(ctx.param('url'), { timeout: 3000 });
+  return status !== ctx.param('status') && [502, 503, 504].includes(status);
+}
+
 function requireGoodConfiguration(ctx) {
   const test = nginx(ctx, '-t', '-q');
   if (!test.ok) throw new ctx.KitError('DENIED', `the configuration is refused: ${firstLine(test.stderr)}`);
@@ -157,7 +162,9 @@ export function recover(ctx) {
     }
   }
   end(ctx);
-  start(ctx); // the next check tells whether that has helped, so that a full disk does not delay the failover
+  start(ctx);
+  // A backend that is restarting gets its time. After any other answer the next check decides, so that a full disk delays no failover.
+  ctx.waitUntil(() => !lacksItsBackend(ctx), { what: `the backend of ${ctx.param('url')}` });
 }
 
 /** @returns {ark.Finding[]} */

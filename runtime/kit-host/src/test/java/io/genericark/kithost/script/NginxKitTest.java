@@ -123,6 +123,16 @@ class NginxKitTest extends SampleKitContract {
     }
 
     @Test
+    void recoverWaitsForABackend() throws Exception {
+        kit().restore(resource());
+        Files.writeString(config, Files.readString(config).replace("return 200", "return 502"));
+        breakResource();
+
+        assertThatThrownBy(() -> kit().recover(resource().within(Duration.ofSeconds(8))))
+                .hasMessageContaining("the backend of");
+    }
+
+    @Test
     void itsLetGoStepEndsMasterAndWorkers() throws Exception {
         ContractContext resource = resource();
         kit().restore(resource);
