@@ -63,7 +63,7 @@ class InconclusiveCheckTest {
 
         var status = state.statusOf(WEB, A);
         assertThat(status.sinceMillis()).isEqualTo(2_000);
-        assertThat(status.note()).endsWith("1 of 3 in a row: read timed out");
+        assertThat(status.note()).endsWith("1 in a row, tolerated by unanswered=3: read timed out");
     }
 
     @Test
