@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ark cluster export}, {@code apply}, {@code backup} and {@code restore}, and what changes single resources. */
-@org.junit.jupiter.api.Tag("ci")
+@org.junit.jupiter.api.Tag("long")
 class DefinitionCommandsTest {
     private static final Tag WEB = new Tag("web");
     private static final Tag VIP = new Tag("vip");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kit run} with real kit-hosts, next to a cluster that may use the kit. */
-@Tag("ci")
+@Tag("long")
 class KitRunTest {
     @TempDir
     private Path dir;

@@ -188,7 +188,6 @@ class AlertsIT {
     }
 
     @Test
-    @Tag("safety")
     void eachDestinationIsToldOnceOfAFailoverAlthoughTheOwnerWasTheSenderAndAnotherOneHangs() throws Exception {
         Debian.need(SNMPTRAPD, "snmptrapd");
         Debian.need(AIOSMTPD, "python3-aiosmtpd");

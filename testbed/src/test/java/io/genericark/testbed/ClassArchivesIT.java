@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The training that the build runs, and processes of a node that start from what it has made. */
+@Tag("long")
 class ClassArchivesIT {
     private static final NodeId NODE = new NodeId("node-a");
 

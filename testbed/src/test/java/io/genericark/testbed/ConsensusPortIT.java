@@ -30,7 +30,6 @@ class ConsensusPortIT {
     private static final String DIFFERENT = "its cluster keys differ from those of ";
 
     @Test
-    @Tag("safety")
     @Tag("alone") // a node closes a handshake that takes too long
     void onlyWhoeverHasAClusterKeyIsAnswered(TestCluster cluster) throws Exception {
         var key = keysOf(cluster.nodes().getFirst()).getFirst();

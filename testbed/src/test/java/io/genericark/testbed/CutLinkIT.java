@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class CutLinkIT {
     @Test
-    @Tag("safety")
     void theThirdNodeLeadsAndTheServiceKeepsRunning(@TempDir Path root) throws Exception {
         try (var cluster = new NamespaceCluster(root)) {
             cluster.start();

@@ -83,7 +83,6 @@ class FailedReleaseIT {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("safety")
     void whatCannotBeRemovedStaysUntilAnOperatorHasStoppedIt() throws Exception {
         staysUntilStoppedByHand(new Tag("first"), "full-disk");
     }

@@ -65,7 +65,6 @@ class FilesystemIT extends SharedDiskFixture {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("safety")
     void aMountThatWasForgottenOnTheStandbyIsNeitherServedNorWritten() throws Exception {
         forgetMountOn(B, A);
         try {
@@ -120,7 +119,6 @@ class FilesystemIT extends SharedDiskFixture {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("safety")
     void aFileSystemBelowItStartsOnlyAfterIt() throws Exception {
         var logs = new Tag("logs");
         var inner = create(logs, "logs");

@@ -81,6 +81,7 @@ class ForcedStopIT {
 
     /** The file stands for a container, which the failing remove leaves running. */
     @Test
+    @org.junit.jupiter.api.Tag("long")
     void aNodeThatReturnsReportsWhatItsForcedStopHasMissed() throws Exception {
         kit("mixed", "", "sleep 3600 &", "exit 1; ");
         var mixed = new Tag("mixed");
@@ -102,6 +103,7 @@ class ForcedStopIT {
     }
 
     @Test
+    @org.junit.jupiter.api.Tag("long")
     void aFormerOwnerReportsTheCopyOfARestartByHand() throws Exception {
         kit("worker", "", "", "");
         var worker = new Tag("worker");

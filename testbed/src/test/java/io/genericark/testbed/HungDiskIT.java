@@ -25,7 +25,6 @@ class HungDiskIT {
     }
 
     @Test
-    @Tag("safety")
     void theOtherOfTwoNodesTakesOverFromAnOwnerWhoseDiskHangs(@TempDir Path root) throws Throwable {
         withDiskOf(A, twoNodes(root), HungDiskIT::isTakenOver);
     }

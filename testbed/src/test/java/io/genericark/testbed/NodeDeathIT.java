@@ -14,6 +14,7 @@ import io.genericark.process.Signals;
 import io.genericark.process.Signals.Signal;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -31,6 +32,7 @@ class NodeDeathIT {
     }
 
     @Test
+    @Tag("long")
     void theLeadershipOfTheLogLeavesTheOwner(TestCluster cluster) throws Exception {
         for (var owner : List.of(B, C, A)) {
             accepted(cluster.node(A), new Command.Switchover(cluster.tag(), owner, "to each node in turn"));
@@ -46,6 +48,7 @@ class NodeDeathIT {
     }
 
     @Test
+    @Tag("long")
     void afterNodeAndKitHostTheGuardLetsGo(TestCluster cluster) throws Exception {
         var owner = cluster.node(A);
         owner.killWith(owner.kitHost().orElseThrow());
@@ -109,6 +112,7 @@ class NodeDeathIT {
     }
 
     @Test
+    @Tag("long")
     void afterTheGuardThereIsAnotherOneAndOneOwner(TestCluster cluster) throws Exception {
         var owner = cluster.node(A);
         var old = owner.guard().orElseThrow();

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set by start
+@org.junit.jupiter.api.Tag("long")
 class ProbeIT {
     private static final Path AGENT = Path.of("/usr/lib/ocf/resource.d/heartbeat/Filesystem");
     private static final String BY_AGENT = "ocf:heartbeat:Filesystem";

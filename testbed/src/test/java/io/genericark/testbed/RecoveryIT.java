@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class RecoveryIT {
     @Test
-    @Tag("safety")
     void oneOfTwoNodesContinuesWithoutTheOtherAndTheStoreAndBothMayReturn(@TempDir Path root) throws Throwable {
         var store = Files.createDirectory(root.resolve("store"));
         try (var cluster = new TestCluster(root, List.of(A, B), "ark.store = \"" + store + "\"\n")) {

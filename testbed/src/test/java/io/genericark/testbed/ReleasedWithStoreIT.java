@@ -58,6 +58,7 @@ class ReleasedWithStoreIT {
     }
 
     @Test
+    @Tag("long")
     void theBackupIsRestored() throws Exception {
         assertMakesTheDefinition("restore", "cluster.backup");
     }

@@ -53,13 +53,11 @@ class StopRuleIT {
     }
 
     @TestFactory
-    @org.junit.jupiter.api.Tag("safety")
     Stream<DynamicTest> aCrash() {
         return table.cells(Fault.CRASH);
     }
 
     @TestFactory
-    @org.junit.jupiter.api.Tag("safety")
     Stream<DynamicTest> aSickServiceWhoseStopFails() {
         return table.cells(Fault.SICK_AND_STOP_FAILS);
     }
@@ -80,20 +78,17 @@ class StopRuleIT {
     }
 
     @TestFactory
-    @org.junit.jupiter.api.Tag("safety")
     Stream<DynamicTest> aStartThatFails() {
         return table.cells(Fault.START_FAILS);
     }
 
     @TestFactory
-    @org.junit.jupiter.api.Tag("safety")
     @Order(Integer.MAX_VALUE)
     Stream<DynamicTest> aKilledNodeWithAndWithoutARestartByHand() {
         return table.cells(Fault.NODE_KILLED, Fault.RESTART_BY_HAND);
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("safety")
     void aKitWithoutATypeIsToldWhatItsForcedStopCosts() {
         var tag = new Tag("route-advice");
         assertThat(table.start(tag)).doesNotContain("warning");
@@ -104,7 +99,6 @@ class StopRuleIT {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("safety")
     void aSlowFlushIsNotDisturbedAndAStaleCheckIsNotAsked() {
         for (var tag : List.of(new Tag("flush-move"), new Tag("heartbeat-move"))) {
             assertThat(table.start(tag, "remove-timeout=5m")).doesNotContain("warning");
@@ -119,7 +113,6 @@ class StopRuleIT {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("safety")
     void aRepairingCheckIsNotCalledOnANodeThatTheServiceLeaves() {
         var tag = new Tag("repairing-move");
         assertThat(table.start(tag)).contains("said healthy before");

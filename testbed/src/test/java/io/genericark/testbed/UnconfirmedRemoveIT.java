@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kits whose remove stops nothing, on real nodes. What is in service is a file, which no guard can find. */
+@org.junit.jupiter.api.Tag("long")
 class UnconfirmedRemoveIT {
     private static final String KIT = """
             const file = (ctx) => `@DIR@/${ctx.tag}.${ctx.node}`;

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code fetch} and the timers obey the rules of {@code ctx}, in a real kit-host process that all tests share. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("ci")
+@Tag("long")
 class FetchAndTimersTest {
     private static final long AMPLE_MILLIS = 60_000;
     private static final String SECRET = "correct horse/battery staple";

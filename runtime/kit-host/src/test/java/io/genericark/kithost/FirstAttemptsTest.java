@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No first attempt is silently wrong when its stop fails, its start fails, or its service dies. The service is no child of the kit. */
-@Tag("ci")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FirstAttemptsTest {
     private static final String SHOPCTL = """

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is left of a resource when its remove says that it has succeeded. */
-@Tag("ci")
+@Tag("long")
 class LeftoversTest {
 
     private static final ClusterFacts OWNED = new ClusterFacts(
@@ -275,6 +275,7 @@ class LeftoversTest {
     }
 
     @Test
+    @Tag("safety")
     void aServerThatDoesNotEndGetsOneSigtermAndThenSigkill() {
         var server = "trap 'echo TERM >> signals' TERM; touch up; while :; do sleep 0.1; done";
 
@@ -401,6 +402,7 @@ class LeftoversTest {
     }
 
     @Test
+    @Tag("safety")
     void aCheckLeavesNothingBehindEither() {
         new ScriptFiles(directory).checking("probe", "env -i setsid sleep 600 &");
         assertThat(host.run("probe", QUICK_CHECK, "web").outcome()).isEqualTo(Outcome.HEALTHY);

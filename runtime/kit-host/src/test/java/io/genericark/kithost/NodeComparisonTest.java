@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each program of {@code programs.txt} prints and returns the same in an action of a kit as under the real Node.js. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("ci")
+@Tag("long")
 class NodeComparisonTest {
     private static final String NEXT = "=== next program\n";
 

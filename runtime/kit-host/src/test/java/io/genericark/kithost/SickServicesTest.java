@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a kit-host does for a service that hangs, starts slowly or loses its main process. Each test has a kit and a resource of its own. */
-@Tag("ci")
+@Tag("long")
 class SickServicesTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final AtomicInteger KITS = new AtomicInteger();
@@ -269,6 +269,7 @@ class SickServicesTest {
     }
 
     @Test
+    @Tag("safety")
     void aFrozenServerIsWokenForTheRecoverOfItsKit() throws IOException {
         script("remove", STOP);
         script("recover", STOP + "; " + START);
@@ -314,6 +315,7 @@ class SickServicesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"./server", "sh -c './server; true'"})
+    @Tag("safety")
     void aDaemonWithoutACheckFailsWithItsMainProcess(String restore) throws IOException {
         startScheduler(restore);
         killMain();

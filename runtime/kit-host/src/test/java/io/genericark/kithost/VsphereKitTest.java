@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The kit {@code vsphere} in a kit-host of node-a, against a stand-in for vCenter. */
-@Tag("ci")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class VsphereKitTest {
     private static final String SERIAL_NUMBER = "/sys/class/dmi/id/product_serial";

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code ark kit test} judges a kit by its type, and notices a stop that does not let the service save. */
-@Tag("ci")
+@Tag("long")
 class TypesAndStopsTest {
     @TempDir
     private Path directory;

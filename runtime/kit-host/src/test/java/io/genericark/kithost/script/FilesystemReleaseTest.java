@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A disk is released when the kernel says so, and nothing else is harmed on the way. */
+@Tag("long")
 class FilesystemReleaseTest extends FilesystemFixture {
     private static final String WAITS = "echo ready; read -r";
 

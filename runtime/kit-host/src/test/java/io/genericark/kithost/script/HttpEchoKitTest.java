@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sample of executables keeps the contract. */
+@Tag("long")
 class HttpEchoKitTest extends SampleKitContract {
 
     private static SupervisedKit supervised;

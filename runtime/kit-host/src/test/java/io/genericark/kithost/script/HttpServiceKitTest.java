@@ -13,10 +13,12 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sample for any HTTP service keeps the contract, with a server that Python brings along. */
+@Tag("long")
 class HttpServiceKitTest extends SampleKitContract {
 
     private static SupervisedKit supervised;

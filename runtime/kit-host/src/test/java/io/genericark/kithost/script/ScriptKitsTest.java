@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A scripts directory that changes, looked at without a kit-host. */
-@Tag("ci")
+@Tag("long")
 class ScriptKitsTest {
     private static final String KIT = "export const restore = () => {}, remove = () => {};\n";
 

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A kit-host is replaced while something keeps the old one busy: all other resources stay monitored. And a child whose
  * start hangs does not hold up the node, nor does an inspection hold up a move. Real guard and kit-hosts.
  */
-@org.junit.jupiter.api.Tag("ci")
+@org.junit.jupiter.api.Tag("long")
 class KitHostRenewalTest {
     private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
