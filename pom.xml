@@ -359,7 +359,7 @@
 
   <profiles>
     <profile>
-      <!-- Lint, and the tests of level 2 alone. They install the .deb, but not the .rpm. -->
+      <!-- Lint, and the tests of level 2 alone. They build the .deb, but not the .rpm. -->
       <id>level2</id>
       <properties>
         <ark.excluded.tests>!safety &amp; (long | !ci)</ark.excluded.tests>

@@ -255,7 +255,7 @@
         <ark.formats>test</ark.formats>
       </properties>
       <dependencies>
-        <!-- After the demos, whose nodes have a higher priority than those on the machines. -->
+        <!-- After the demos, whose nodes would lose their leases while the packages are compressed. -->
         <dependency><groupId>io.genericark</groupId><artifactId>demos</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
       </dependencies>
     </profile>

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The filter. Next to web and its vip on node-a, Mail runs on node-b in maintenance, db has failed on both, and spare is stopped. */
-@org.junit.jupiter.api.Tag("ci")
+@org.junit.jupiter.api.Tag("long")
 class ResourceListTest extends WithWebService {
     @BeforeEach
     void addServices() {

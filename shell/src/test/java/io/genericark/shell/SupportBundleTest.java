@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-@org.junit.jupiter.api.Tag("ci")
+@org.junit.jupiter.api.Tag("long")
 class SupportBundleTest {
     /** One secret for each place where a user may put one. */
     private static final List<String> SECRETS = List.of(

@@ -16,9 +16,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The service moves, or stays, with all nodes alive: asked for, or because its kit says so. */
 @ExtendWith(WithCluster.class)
+@Tag("long")
 class HandOverIT {
 
     @Test
+    @Tag("safety")
     void sigtermHandsOverAndEndsInGoodOrder(TestCluster cluster) throws Exception {
         var owner = cluster.node(A);
         owner.signal(Signal.TERM);
@@ -34,7 +36,6 @@ class HandOverIT {
     }
 
     @Test
-    @Tag("long")
     void switchoverMovesIt(TestCluster cluster) throws Exception {
         accepted(cluster.node(A), new Command.Switchover(cluster.tag(), B, "maintenance of node-a"));
         cluster.awaitInService(B);
@@ -54,7 +55,6 @@ class HandOverIT {
     }
 
     @Test
-    @Tag("long")
     void aFailingRestoreGoesToTheNextNode(TestCluster cluster) throws Exception {
         accepted(cluster.node(A), new Command.Remove(cluster.tag()));
         eventually().until(() -> cluster.words().contains("stop node-a"));
@@ -69,7 +69,6 @@ class HandOverIT {
     }
 
     @Test
-    @Tag("long")
     void aFailedRemoveIsForcedByTheGuard(TestCluster cluster) throws Exception {
         cluster.service().begin(SampleService.Fault.REMOVE, A.value());
         accepted(cluster.node(A), new Command.Switchover(cluster.tag(), B, "its remove fails"));

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Most of the cluster, or all of it, dies at once. */
 @ExtendWith(WithCluster.class)
+@Tag("long")
 class QuorumIT {
     private static final int CHANGES = 10;
 
@@ -50,7 +51,6 @@ class QuorumIT {
     }
 
     @Test
-    @Tag("long")
     void aNodeThatIsAskedToStopWithoutQuorumEndsWhenItHasLetGo(TestCluster cluster) throws Exception {
         var owner = cluster.node(A);
         cluster.node(B).kill();
@@ -76,7 +76,6 @@ class QuorumIT {
 
     /** One writer at each node, each of them in the middle of a change when all three nodes are killed. */
     @Test
-    @Tag("long")
     void withAllNodesKilledDuringChangesNoAcknowledgedOneIsLost(TestCluster cluster) throws Exception {
         var writers = cluster.nodes().stream().map(ConfigurationWriter::start).toList();
         eventually().until(() -> writers.stream().allMatch(w -> w.acknowledged() >= CHANGES));

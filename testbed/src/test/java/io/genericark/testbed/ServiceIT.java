@@ -53,7 +53,6 @@ class ServiceIT {
 
     @Test
     @Order(1)
-    @Tag("safety")
     void allMachinesAreUpgradedAtOnceWhileTheServiceRuns() throws Exception {
         assertUninterrupted(
                 "upgrade of all machines at once",

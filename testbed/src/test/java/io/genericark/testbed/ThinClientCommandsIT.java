@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The thin client and the Java client print the same, and exit with the same code. */
+@Tag("long")
 class ThinClientCommandsIT {
     private static final User PLAIN = new User("LANG=C", false);
     private static final User JAPANESE_TERMINAL = new User("LANG=ja_JP.UTF-8 TZ=Asia/Tokyo", true);
@@ -129,7 +130,6 @@ class ThinClientCommandsIT {
     }
 
     @Test
-    @Tag("long")
     void aNodeThatStaysSilentEndsTheCommand() throws Exception {
         try (var _ = listen()) {
             var result = same(client -> client.run(root.resolve("mock"), PLAIN, "status"));
@@ -141,7 +141,6 @@ class ThinClientCommandsIT {
     }
 
     @Test
-    @Tag("long")
     void everyCommandForEveryUser() throws Exception {
         try (var cluster = new TestCluster(root, List.of(A), "")) {
             cluster.heal();
@@ -162,7 +161,6 @@ class ThinClientCommandsIT {
     }
 
     @Test
-    @Tag("long")
     void aQuestionIsAskedOnceAndTheAuditNamesTheUser() throws Exception {
         try (var cluster = new TestCluster(root, List.of(A, B), "")) {
             cluster.heal();
@@ -187,7 +185,6 @@ class ThinClientCommandsIT {
     }
 
     @Test
-    @Tag("long")
     void withoutTheRightAndWithANodeThatHangsOrIsStopped() throws Exception {
         requireRoot();
         try (var cluster =

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.ec2.model.AddPrefixListEntry;
 
 /** Walks from on premises, through security groups and through network ACLs, on what the kit reads from aws-sim. */
-@Tag("ci")
+@Tag("long")
 final class AccessTest extends KitOnSampleNet {
     private static final String OUTSIDE = "192.168.0.0/16";
     private static final String ANY = "0.0.0.0/0";

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
  * Tests the guarantees of {@link Plan} and {@link ReachabilityCheck} on random topologies, checked by {@link PacketOracle}. {@code -Dark.topologies=N}
  * tries N of them, {@code -Dark.topology=SEED} one.
  */
-@Tag("ci")
+@Tag("long")
 class RandomTopologyTest {
     private static final CidrBlock FOURTH = CidrBlock.parse("10.99.0.10");
     private static final CidrBlock SIXTH = CidrBlock.parse("fd99::10");

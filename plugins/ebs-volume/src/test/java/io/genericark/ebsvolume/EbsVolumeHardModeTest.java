@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
+@Tag("long")
 final class EbsVolumeHardModeTest extends HardModeContract {
     private final Path root;
 

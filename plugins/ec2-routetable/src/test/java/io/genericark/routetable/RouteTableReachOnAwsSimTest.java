@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /** The contract on aws-sim, and what only aws-sim can show: accounts, answers of several pages, interfaces by name, packets. */
-@Tag("ci")
+@Tag("long")
 final class RouteTableReachOnAwsSimTest extends RouteTableReachContract {
 
     private static final String OWNER = "arn:aws:iam::222222222222:role/tables";

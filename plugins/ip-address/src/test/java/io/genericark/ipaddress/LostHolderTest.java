@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The other host is node-b, which is lost while its kernel still answers. A third host is a client or a stranger. */
-@Tag("ci")
+@Tag("long")
 class LostHolderTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetHealthDescription;
 
 /** The contract on aws-sim, and what only its probes can show: that the load balancer follows the resource. */
-@Tag("ci")
+@Tag("long")
 final class TargetWatchOnAwsSimTest extends TargetWatchContract {
 
     private static final Duration LONG = Duration.ofMinutes(1);

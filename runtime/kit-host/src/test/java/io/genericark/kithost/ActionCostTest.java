@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an action costs does not depend on what else runs on the machine. */
-@Tag("ci")
+@Tag("long")
 class ActionCostTest {
     private static final int OTHERS = 400;
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a kit-host does for the kits that declare their type. Each test has a kit and a resource of its own. */
-@Tag("ci")
+@Tag("long")
 class DeclaredKitsTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final ClusterFacts FIRST_START = facts(Optional.empty());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The executables of the kit {@code drbd} on node-a, against the stand-ins for DRBD 9 in the resource directory {@code drbd9}. Each runs in a
  * mount namespace whose {@code /run} is the test's directory. {@code DrbdKitIT} has the real DRBD 8.4.
  */
-@Tag("ci")
+@Tag("long")
 class Drbd9Test {
     private static final Path STAND_INS =
             SampleKits.DIRECTORY.resolve("../runtime/kit-host/src/test/resources/io/genericark/kithost/drbd9");

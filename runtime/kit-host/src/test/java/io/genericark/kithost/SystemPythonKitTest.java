@@ -4,7 +4,7 @@ import io.genericark.kitclient.protocol.Python;
 import org.junit.jupiter.api.Tag;
 
 /** Python files on the system's python3. */
-@Tag("ci")
+@Tag("long")
 class SystemPythonKitTest extends PythonKitContract {
 
     SystemPythonKitTest() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Jars as vendors build them, with libraries and mistakes, loaded in this process as a trial loads them. */
-@Tag("ci")
+@Tag("long")
 class VendorJarsTest {
     private static final String KIT = """
             package com.vendor.kit;

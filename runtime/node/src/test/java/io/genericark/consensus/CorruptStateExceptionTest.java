@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A peer whose files were damaged while it was down; see docs/internals/adr/0003. */
-@Tag("ci")
+@Tag("long")
 class CorruptStateExceptionTest {
     private static final int NO_SNAPSHOT = 1_000_000;
     private static final int COMMANDS = 30;

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-@org.junit.jupiter.api.Tag("ci")
+@org.junit.jupiter.api.Tag("long")
 class ChangePlanTest {
     private static final int SEEDS = 200;
     private static final Tag SHOP = new Tag("shop");

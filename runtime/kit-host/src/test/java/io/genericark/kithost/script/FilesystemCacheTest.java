@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A forced stop without time drops the cached data of its own disk, and of nothing else. Every other stop writes it. */
+@Tag("long")
 class FilesystemCacheTest extends FilesystemFixture {
     private static final int CACHED_BYTES = 16 << 20;
     private static final Map<String, String> LEASE_HELD = Map.of("ARK_LEASE_HELD", "true");

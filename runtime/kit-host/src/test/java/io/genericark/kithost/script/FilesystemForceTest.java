@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release uses no more force than it needs, and says what it has done. */
+@Tag("long")
 class FilesystemForceTest extends FilesystemFixture {
     private static final String WAITS = "echo ready; read -r";
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A snapshot has the label and the UUID of its disk, and must never be taken for it. */
+@Tag("long")
 class FilesystemNameTest extends FilesystemFixture {
     private final String uuid = UUID.randomUUID().toString();
     private final String label = "a " + uuid.substring(0, 8);

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A mount from before another node's writes is neither served nor unmounted, because both would write over them. This is node-b. */
+@Tag("long")
 class FilesystemOutdatedMountTest extends FilesystemFixture {
     private static final String RESET = "echo b >/proc/sysrq-trigger";
 

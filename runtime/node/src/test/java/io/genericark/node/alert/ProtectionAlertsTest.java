@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Only a destination that has chosen a time is told of a service without protection: once, and of the end. */
-@Tag("ci")
+@Tag("long")
 class ProtectionAlertsTest {
     private static final String DESTINATIONS = """
             destinations = [

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What two peers and a {@link PassiveVoter} need from Ratis. An update of Ratis has to pass all of it, the tests tagged long as well. */
-@Tag("ci")
+@Tag("long")
 class TwoPeersAndAnObjectTest {
     private static final int NO_SNAPSHOT = 1_000_000;
 
