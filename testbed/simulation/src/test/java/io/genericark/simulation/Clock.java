@@ -15,12 +15,18 @@ final class Clock {
     }
 
     long read(long trueNanos) {
-        return stopped ? sinceLocal : sinceLocal + (trueNanos - sinceTrue) * rateMillionths / MILLION;
+        var elapsed = trueNanos - sinceTrue; // divided first here and below, because the product would overflow after 2.5 hours
+        return stopped
+                ? sinceLocal
+                : sinceLocal + elapsed / MILLION * rateMillionths + elapsed % MILLION * rateMillionths / MILLION;
     }
 
     /** The first true time at which the clock shows this time, if it does not stop before. */
     long whenItShows(long localNanos) {
-        return sinceTrue + Math.max(0, Math.ceilDiv((localNanos - sinceLocal) * MILLION, rateMillionths));
+        var ahead = Math.max(0, localNanos - sinceLocal);
+        return sinceTrue
+                + ahead / rateMillionths * MILLION
+                + Math.ceilDiv(ahead % rateMillionths * MILLION, rateMillionths);
     }
 
     void stop(long trueNanos) {
