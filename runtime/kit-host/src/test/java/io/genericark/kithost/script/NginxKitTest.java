@@ -18,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -125,11 +126,21 @@ class NginxKitTest extends SampleKitContract {
     @Test
     void recoverWaitsForABackend() throws Exception {
         kit().restore(resource());
-        Files.writeString(config, Files.readString(config).replace("return 200", "return 502"));
+        Path down = Files.createFile(config.resolveSibling("down"));
+        Path requests = Files.createFile(config.resolveSibling("requests"));
+        String failing = "access_log %s; if (-f %s) { return 502; } return 200".formatted(requests, down);
+        Files.writeString(config, "user root;\n" + Files.readString(config).replace("return 200", failing));
         breakResource();
+        var backend = new FutureTask<>(() -> {
+            await().atMost(Duration.ofMinutes(1)).until(() -> Files.size(requests) > 0);
+            return Files.deleteIfExists(down);
+        });
+        Thread.ofPlatform().start(backend);
 
-        assertThatThrownBy(() -> kit().recover(resource().within(Duration.ofSeconds(8))))
-                .hasMessageContaining("the backend of");
+        kit().recover(resource());
+
+        assertThat(down).doesNotExist();
+        assertThat(backend.get()).isTrue();
     }
 
     @Test
