@@ -120,7 +120,7 @@
           <recommends>
             <recommend>diffutils</recommend><!-- cmp, for the kit postgresql -->
             <recommend>iputils</recommend><!-- arping, for the kit ip-address -->
-            <recommend>perl-interpreter</recommend><!-- for ark.pl, and the kit filesystem -->
+            <recommend>perl-interpreter</recommend><!-- for ark.pl, keeper.pl, and the kit filesystem -->
             <recommend>procps</recommend><!-- sysctl, for the kit ip-address. On Red Hat, procps-ng provides this name -->
             <recommend>python3</recommend><!-- for the kits http-echo and vsphere -->
           </recommends>

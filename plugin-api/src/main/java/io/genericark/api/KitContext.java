@@ -215,7 +215,8 @@ public interface KitContext {
      * running. The processes of a plain {@code new ProcessBuilder} end only with everything else on the node.
      *
      * <p>Set the directory, variables and redirections as usual, but do not replace the builder's command or clear its environment.
-     * Send a service's output to a file: a pipe closes when the kit-host is replaced. A program that cannot be started may end with
+     * When a {@link DaemonKit} starts its service, the output goes where that of {@link #spawn} goes; to read it, redirect it to a pipe.
+     * Any other kit sends a service's output to a file: a pipe closes when the kit-host is replaced. A program that cannot be started may end with
      * exit code 126 or 127 instead of causing an exception. Processes outlast their action only if it has successfully started the service.
      *
      * <p>On Windows the processes belong to the node only, so a service also needs a {@linkplain #letGo release step}.

@@ -311,6 +311,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.Operations operations -> history(operations);
             case AdminRequest.OneOperation(OperationId id) -> operation(id);
             case AdminRequest.Logs logs -> LogSamples.lines(logs);
+            case AdminRequest.DaemonOutput asked -> LogSamples.output(asked);
             case AdminRequest.Audit audit -> LogSamples.audit(audit);
             case AdminRequest.Measurements asked -> LogSamples.measurements(asked);
             case AdminRequest.ProtectionPeriods asked -> {

@@ -58,6 +58,17 @@ class LogCommandsTest {
     }
 
     @Test
+    void aTagAddsWhatItsDaemonHasPrintedEvenIfANodeIsTooOldToTell() {
+        var ran = ark("logs", "--tag", "web");
+
+        assertThat(ran.out().lines().map(line -> line.replaceAll("^.*?(node-.) .*web: (\\w+( \\d)?).*$", "$1 $2")))
+                .containsExactly(
+                        "node-a line 1", "node-a listening", "node-b line 1", "node-a line 2", "node-b line 2");
+        assertThat(ran.err()).doesNotContain("node-b");
+        assertThat(ark("logs", "--tag", "web", "--level", "warn").out()).doesNotContain("listening");
+    }
+
+    @Test
     void eachLineIsADocument() {
         assertThat(ark("logs", "--node", "node-a", "-o", "json").out().lines())
                 .first()

@@ -40,6 +40,14 @@ final class LogSamples {
         return new AdminReply.LogLines(all.subList(Math.max(0, all.size() - 1), all.size()), all.size() > 1, 2);
     }
 
+    /** One line of node-a, whose number is far above those of its log. node-b does not know the request. */
+    static AdminReply output(AdminRequest.DaemonOutput asked) {
+        var line = new LogLine(1_000, START + 12, Level.INFO, asked.tag().value(), "listening", "");
+        return asked.node().equals(FakeCluster.A)
+                ? new AdminReply.LogLines(asked.after() < line.number() ? List.of(line) : List.of(), false, 1_000)
+                : new AdminReply.Failed(AdminReply.Failure.UNAVAILABLE, Message.of("an earlier version"));
+    }
+
     static AdminReply audit(AdminRequest.Audit asked) {
         if (asked.node().equals(FakeCluster.C)) {
             return silent(asked.node().value());

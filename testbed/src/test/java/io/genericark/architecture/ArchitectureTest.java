@@ -51,6 +51,7 @@ class ArchitectureTest {
             "kithost.adapter.", // OCF agents and systemd units
             "kithost.calls.FileCalls", // files of the kernel, which scripts treat differently
             "kithost.child.BundledCommands", // shell scripts for OCF agents and LifeKeeper's scripts
+            "kithost.child.Keeper", // elsewhere a daemon writes to plain files
             "kithost.files.FileName", // names that are not UTF-8
             "logging.JournalStream",
             "node.checks.PingCheck",

@@ -96,6 +96,9 @@ public sealed interface AdminRequest {
     record Logs(NodeId node, long after, long before, long sinceMillis, Level level, String tag, int count)
             implements ToNode {}
 
+    /** The latest lines that the daemon of a resource has printed on a node. The other fields are as in {@link Logs}, with numbers of their own. */
+    record DaemonOutput(NodeId node, Tag tag, long after, long before, long sinceMillis, int count) implements ToNode {}
+
     /**
      * The latest requests for changes that a node was given.
      *

@@ -73,7 +73,7 @@ public enum Permission {
             case AdminRequest.Watch _ -> READ;
             case AdminRequest.Operations _ -> READ;
             case AdminRequest.OneOperation _ -> READ;
-            case AdminRequest.Logs _ -> READ;
+            case AdminRequest.Logs _, AdminRequest.DaemonOutput _ -> READ;
             case AdminRequest.Audit _ -> READ;
             case AdminRequest.Measurements _ -> READ;
             case AdminRequest.ProtectionPeriods _ -> READ;

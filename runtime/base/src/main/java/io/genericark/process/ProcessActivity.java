@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +39,18 @@ public final class ProcessActivity {
                     .map(line -> line.strip().split(" +", -1))
                     .takeWhile(fields -> fields.length > 9 && fields[3].equals(TCP_LISTEN))
                     .anyMatch(fields -> sockets.contains("socket:[" + fields[9] + "]"));
+        }
+    }
+
+    /** How many processes the kernel's OOM killer has killed since the boot; empty where the system does not tell. Source: proc_vmstat(5). */
+    public static OptionalLong oomKills() {
+        try {
+            return Files.readAllLines(Path.of("/proc/vmstat")).stream()
+                    .filter(line -> line.startsWith("oom_kill "))
+                    .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+                    .findFirst();
+        } catch (IOException anotherSystem) {
+            return OptionalLong.empty();
         }
     }
 

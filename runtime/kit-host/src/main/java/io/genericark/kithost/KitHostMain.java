@@ -10,6 +10,7 @@ import io.genericark.kithost.child.PrivateDirectory;
 import io.genericark.kithost.host.Catalogue;
 import io.genericark.kithost.host.Host;
 import io.genericark.logging.ChildLog;
+import io.genericark.logging.OutputFiles;
 import io.genericark.process.JavaOptions;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.NativeHeap;
@@ -30,6 +31,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -39,6 +41,7 @@ import java.util.Optional;
 public final class KitHostMain {
 
     private static final Duration GUARD_ENDS_WITHIN = Duration.ofMillis(200);
+    private static final Duration OUTPUT_IS_KEPT = Duration.ofDays(90);
 
     private KitHostMain() {}
 
@@ -83,6 +86,7 @@ public final class KitHostMain {
         host.describe();
         host.watch();
         children.watchEscaped();
+        OutputFiles.deleteOlder(settings.output(), Instant.now().minus(OUTPUT_IS_KEPT));
         HostExit end = listen(pipes.in(), host);
         children.killAll();
         if (end == HostExit.PIPE_CLOSED) {

@@ -223,7 +223,7 @@ class DeclaredKitsTest {
 
         removeWithin(8_000);
 
-        assertThat(host.lastLinesOf(kit).lines()).containsOnlyOnce("got one");
+        assertThat(host.printedBy(kit)).containsOnlyOnce("got one");
     }
 
     @Test
@@ -258,7 +258,9 @@ class DeclaredKitsTest {
 
         var checked = run(QUICK_CHECK);
         assertThat(checked.outcome()).isEqualTo(Outcome.FAILED);
-        assertThat(checked.reason()).isEqualTo("no process of it is left; it printed last: out of memory");
+        assertThat(checked.reason())
+                .matches(
+                        "no process of it is left: \\w+ \\(\\d+\\) .*SIGKILL.*; it printed last: out of memory( \\| Killed)?");
 
         assertThat(run(RECOVER).outcome()).isEqualTo(Outcome.UNSUPPORTED);
         assertThat(seen(succeed(REMOVE)).processes()).isEqualTo(Observation.Processes.SEEN);
@@ -292,21 +294,6 @@ class DeclaredKitsTest {
         assertThat(Files.exists(file("checked")))
                 .as("only to explain a failure")
                 .isEqualTo(outcome != Outcome.OK);
-    }
-
-    @Test
-    void whatADaemonPrintsLaterIsInTheLogOnce() throws IOException {
-        daemon(
-                "./server &",
-                "echo first; touch up; until [ -e go ]; do sleep 0.1; done; echo later >&2; touch printed; exec sleep 600");
-        succeed(RESTORE);
-        Files.createFile(file("go"));
-        await().atMost(MINUTE).until(() -> Files.exists(file("printed")));
-
-        succeed(QUICK_CHECK);
-        succeed(REMOVE);
-
-        assertThat(host.lastLinesOf(kit).lines()).containsExactly("first", "later");
     }
 
     @Test
@@ -349,7 +336,7 @@ class DeclaredKitsTest {
         assertThat(succeed(RESTORE).warning()).isEmpty();
         succeed(REMOVE);
 
-        assertThat(host.lastLinesOf(kit)).isEqualTo("daemon /usr/sbin");
+        assertThat(host.printedBy(kit)).containsExactly("daemon /usr/sbin");
     }
 
     @ParameterizedTest
@@ -376,7 +363,7 @@ class DeclaredKitsTest {
 
         assertThat(first).allMatch(pid -> ProcessTable.read(pid).isEmpty());
         assertThat(host.processesOf(kit)).isEmpty();
-        assertThat(host.lastLinesOf(kit)).contains("from Java");
+        assertThat(host.printedBy(kit)).containsExactly("from Java");
     }
 
     @ParameterizedTest

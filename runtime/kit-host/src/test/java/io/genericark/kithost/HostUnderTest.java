@@ -20,11 +20,14 @@ import io.genericark.kitclient.protocol.PeerNode;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.ScriptDirectories;
 import io.genericark.kitclient.protocol.ServiceFacts;
+import io.genericark.logging.LogLine;
+import io.genericark.logging.OutputFiles;
 import io.genericark.process.Boottime;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
 import io.genericark.release.ReleaseFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +48,7 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
     static final Duration LONGEST_CALL = Duration.ofMillis(1_234);
     private static final long PATIENCE_SECONDS = 180;
 
-    final ProcessMarker guard = new ProcessMarker("ARK_GUARD", UUID.randomUUID().toString());
+    final ProcessMarker guard;
     final List<FromHost.LogLine> log = new CopyOnWriteArrayList<>();
     final List<Long> order = new CopyOnWriteArrayList<>();
     final CompletableFuture<String> death = new CompletableFuture<>();
@@ -82,7 +85,23 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
     }
 
     private HostUnderTest(Path directory, HostSettings settings, List<String> jvmOptions) throws IOException {
+        this(
+                directory,
+                settings,
+                jvmOptions,
+                new ProcessMarker("ARK_GUARD", UUID.randomUUID().toString()));
+    }
+
+    /** The kit-host that replaces this one after its end, with the usual settings. */
+    HostUnderTest successor() throws IOException {
+        return new HostUnderTest(
+                directory, settings(directory, directory.resolve("scripts"), Python.AUTO), List.of(), guard);
+    }
+
+    private HostUnderTest(Path directory, HostSettings settings, List<String> jvmOptions, ProcessMarker guard)
+            throws IOException {
         this.directory = directory;
+        this.guard = guard;
         client = KitHostClient.start(KitHostLaunch.ofThisJvm(settings, guard).with(jvmOptions), this);
         lease(Duration.ofHours(1));
     }
@@ -220,6 +239,17 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
                 .map(line -> "%.200s".formatted(line.text()))
                 .toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 20), lines.size()));
+    }
+
+    /** The last lines that the daemon of a resource has printed. */
+    List<String> printedBy(String tag) {
+        try {
+            return OutputFiles.of(directory.resolve(OutputFiles.DIRECTORY), tag).after(0, 10_000).stream()
+                    .map(LogLine::text)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Processes that some action of a resource started. */

@@ -314,16 +314,18 @@ class SickServicesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"./server", "sh -c './server; true'"})
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {"./server, was killed by SIGKILL", "sh -c './server; true', exited with code 0"})
     @Tag("safety")
-    void aDaemonWithoutACheckFailsWithItsMainProcess(String restore) throws IOException {
+    void aDaemonWithoutACheckFailsWithItsMainProcess(String restore, String end) throws IOException {
         startScheduler(restore);
         killMain();
 
         var checked = run(QUICK_CHECK, MINUTE);
 
         assertThat(checked.outcome()).isEqualTo(Outcome.FAILED);
-        assertThat(checked.reason()).contains("its main process", "has exited, and has left sleep");
+        assertThat(checked.reason()).contains("its main process", end + ", and has left sleep");
     }
 
     @Test
@@ -332,7 +334,8 @@ class SickServicesTest {
         startScheduler("./server");
         killMain();
 
-        assertThat(succeed(QUICK_CHECK).warning()).contains("(" + pid() + ") has exited", "ark resource restart");
+        assertThat(succeed(QUICK_CHECK).warning())
+                .contains("(" + pid() + ") was killed by SIGKILL", "ark resource restart");
     }
 
     @Test

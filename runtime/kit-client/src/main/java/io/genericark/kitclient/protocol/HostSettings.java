@@ -1,6 +1,7 @@
 package io.genericark.kitclient.protocol;
 
 import io.genericark.kitclient.plugins.PluginDirectories;
+import io.genericark.logging.OutputFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +46,11 @@ public record HostSettings(
     /** The file of {@link io.genericark.release.CallsInFlight}. */
     public Path callsFile() {
         return work.resolve("calls-end");
+    }
+
+    /** The directory for what daemons print, next to that of the resources' state. */
+    public Path output() {
+        return state.resolveSibling(OutputFiles.DIRECTORY);
     }
 
     /** Exists while the node's resources need nothing but programs, so that the next kit-host can be smaller. */

@@ -46,7 +46,7 @@ public interface MarkedContext extends KitContext {
     /** Notes that the action has left a process running, which writes to these files. */
     default void leftProcess(List<Path> outputFiles) {}
 
-    /** Returns true if the kit-host logs what a daemon prints to these files from now on, so that the action need not. */
+    /** Returns true if the kit-host keeps what a daemon prints to these files from now on, so that the action need not log it. */
     default boolean tryFollowing(List<Path> outputFiles) {
         return false;
     }
@@ -74,6 +74,11 @@ public interface MarkedContext extends KitContext {
     /** The mark of shared processes that an action of this resource has started. Unlike its other processes, they outlive its remove. */
     static ProcessMarker sharedMark(String tag) {
         return new ProcessMarker("ARK_SHARED_BY", tag);
+    }
+
+    /** The mark of the processes that keep the output of daemons. They belong to no resource, and outlast their kit-host. */
+    static ProcessMarker keeperMark() {
+        return new ProcessMarker("ARK_RUN", "keeper");
     }
 
     /** The mark of processes that a kit-host starts outside of actions. */

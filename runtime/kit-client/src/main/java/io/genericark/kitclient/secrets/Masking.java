@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,15 +22,28 @@ public final class Masking {
     private final List<String> secrets = new CopyOnWriteArrayList<>();
     private final List<String> unknownToKit = new CopyOnWriteArrayList<>();
 
+    private volatile Consumer<String> watcher = _ -> {};
+
+    /** Tells a watcher each text that is masked: those so far, and each further one before it is used. Replaces the last watcher. */
+    public void watch(Consumer<String> next) {
+        watcher = next;
+        secrets.forEach(next);
+    }
+
+    private void note(List<String> kind, String secret) {
+        kind.addAll(pieces(secret));
+        pieces(secret).forEach(watcher);
+    }
+
     /** Masks this text from now on, also in answers to the kit. */
     public void add(String secret) {
-        secrets.addAll(pieces(secret));
+        note(secrets, secret);
         unknownToKit.addAll(pieces(secret));
     }
 
     /** Masks this text from now on, but not in answers to the kit, which knows it as a parameter. */
     void addKnownToKit(String secret) {
-        secrets.addAll(pieces(secret));
+        note(secrets, secret);
     }
 
     /** The secret as it is, line by line, and as JSON, URLs and a shell's {@code set -x} write it. */

@@ -4,6 +4,7 @@ import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.kithost.child.Keepers.Role;
 import io.genericark.process.Account;
 import io.genericark.process.FileAccess;
 import io.genericark.process.MarkedProcesses;
@@ -62,7 +63,19 @@ public final class ActionProcesses {
      * @throws InterruptedException when the action was stopped
      */
     public ChildResult run(ExecRequest request) throws InterruptedException {
-        return children.run(command(asDeclaredUser(request), ctx.tag() + "." + action.word()));
+        var command = command(asDeclaredUser(request), ctx.tag() + "." + action.word());
+        return children.run(command, launcher(request, Role.HELPER), _ -> {});
+    }
+
+    /** Any program of a daemon's start may become the daemon, or leave it behind. */
+    private Optional<Keepers> keepers(ExecRequest request) {
+        return ctx instanceof Keepers.Source source && request.owner() == ExecRequest.Owner.RESOURCE
+                ? source.keepers().filter(Keepers::canRun)
+                : Optional.empty();
+    }
+
+    private Children.Launcher launcher(ExecRequest request, Role role) {
+        return keepers(request).map(keepers -> keepers.launcher(role)).orElse(Children.Launcher.DIRECT);
     }
 
     /** Only root can reach the kit's directory, so the program starts in the root directory, as under systemd. */
@@ -95,7 +108,7 @@ public final class ActionProcesses {
      */
     public ChildResult runLogged(ExecRequest request) throws InterruptedException {
         var command = command(ownFileAsDeclaredUser(request), ctx.tag() + "." + action.word());
-        return children.run(command, logUnlessFollowed(request, command));
+        return children.run(command, launcher(request, Role.ACTION), logUnlessFollowed(request, command));
     }
 
     private Consumer<ChildResult> logUnlessFollowed(ExecRequest request, Children.Command command) {
@@ -106,12 +119,13 @@ public final class ActionProcesses {
         };
     }
 
-    /** Later actions could not mask the secrets that only this program was given. */
+    /** Without a keeper, a later kit-host could not mask the secrets that only this program was given. */
     private boolean tryFollowing(ExecRequest request, Output output) {
-        return action.leavesProcesses()
-                && request.secretEnvironment().isEmpty()
-                && ctx instanceof MarkedContext marked
-                && marked.tryFollowing(List.of(output.out(), output.err()));
+        return keepers(request).isPresent()
+                || (action.leavesProcesses()
+                        && request.secretEnvironment().isEmpty()
+                        && ctx instanceof MarkedContext marked
+                        && marked.tryFollowing(List.of(output.out(), output.err())));
     }
 
     private void log(List<String> argv, ChildResult result) {
@@ -121,14 +135,17 @@ public final class ActionProcesses {
     }
 
     /**
-     * Starts a program that keeps running, and returns its process id. What it prints until the action ends is logged.
+     * Starts a program that keeps running, and returns its process id. Unless it is a daemon, what it prints until the action ends is logged.
      *
      * @param logFile gets all its output instead
      * @throws InterruptedException when the action was stopped
      */
     public long spawn(ExecRequest request, Optional<Path> logFile) throws InterruptedException {
         String name = ctx.tag() + "." + action.word() + ".daemon" + spawned.incrementAndGet();
-        Daemon daemon = children.spawn(command(asDeclaredUser(request), name), logFile);
+        Daemon daemon = children.spawn(
+                command(asDeclaredUser(request), name),
+                launcher(request, logFile.isEmpty() ? Role.SPAWNED : Role.SPAWNED_WITH_LOG),
+                logFile);
         if (logFile.isEmpty() && tryFollowing(request, daemon.output())) {
             daemon.forgetSecrets();
             return daemon.process().pid();
@@ -151,7 +168,8 @@ public final class ActionProcesses {
                 ctx.tag() + "." + action.word() + ".script"; // the script's own programs use the name without .script
         var request = ExecRequest.of(argv, ctx.timeLeft());
         var command = command(request, name);
-        return children.converse(command, conversation, logUnlessFollowed(request, command));
+        return children.converse(
+                command, launcher(request, Role.CONVERSATION), conversation, logUnlessFollowed(request, command));
     }
 
     /** Skips the names of the programs that an earlier {@link ActionProcesses} of this action has spawned. */

@@ -120,6 +120,14 @@ public final class Children {
         }
     }
 
+    /** Starts a program as the leader of a group, in the groups of these marks. */
+    interface Launcher {
+        Launcher DIRECT = (program, marks, _) -> Processes.CURRENT.startLeader(program, marks);
+
+        /** @param output the files to which the program is redirected */
+        Process start(ProcessBuilder program, List<ProcessMarker> marks, Output output) throws IOException;
+    }
+
     /**
      * Runs a child to its end.
      *
@@ -128,13 +136,13 @@ public final class Children {
      * @throws UncheckedIOException when it could not be started
      */
     public ChildResult run(Command command) throws InterruptedException {
-        return run(command, _ -> {});
+        return run(command, Launcher.DIRECT, _ -> {});
     }
 
     /** Runs a command to its end. {@code ended} gets the result, also when the calling thread was interrupted. */
-    ChildResult run(Command command, Consumer<ChildResult> ended) throws InterruptedException {
+    ChildResult run(Command command, Launcher launcher, Consumer<ChildResult> ended) throws InterruptedException {
         Output output = fresh(command);
-        return awaitEnd(start(command, output), command, output, ended);
+        return awaitEnd(start(command, launcher, output), command, output, ended);
     }
 
     /**
@@ -143,10 +151,15 @@ public final class Children {
      * @param logFile gets its output, instead of the usual files
      * @throws UncheckedIOException when it could not be started
      */
-    Daemon spawn(Command command, Optional<Path> logFile) throws InterruptedException {
+    Daemon spawn(Command command, Launcher launcher, Optional<Path> logFile) throws InterruptedException {
         Output own = fresh(command);
         Daemon daemon = new Daemon(
-                start(command, logFile.map(file -> new Output(file, file)).orElse(own)), command, own);
+                start(
+                        command,
+                        launcher,
+                        logFile.map(file -> new Output(file, file)).orElse(own)),
+                command,
+                own);
         logins.ifPresent(LoginWatch::begin);
         try {
             daemon.awaitSession();
@@ -180,13 +193,13 @@ public final class Children {
      * the conversation. A pipe that its own children keep open causes no delay.
      */
     public ChildResult converse(Command command, Conversation conversation) throws InterruptedException {
-        return converse(command, conversation, _ -> {});
+        return converse(command, Launcher.DIRECT, conversation, _ -> {});
     }
 
-    ChildResult converse(Command command, Conversation conversation, Consumer<ChildResult> ended)
+    ChildResult converse(Command command, Launcher launcher, Conversation conversation, Consumer<ChildResult> ended)
             throws InterruptedException {
         Output output = fresh(command);
-        Process process = start(command, builder(command, output));
+        Process process = start(command, launcher, builder(command, output), output);
         Thread talker = Thread.ofPlatform()
                 .name(Thread.currentThread().getName() + ".talk")
                 .daemon()
@@ -213,7 +226,11 @@ public final class Children {
     }
 
     private Output fresh(Command command) {
-        return Output.fresh(outputDirectory, FileAccess.CURRENT.nameFor(command.outputName()));
+        return fresh(command.outputName());
+    }
+
+    Output fresh(String name) {
+        return Output.fresh(outputDirectory, FileAccess.CURRENT.nameFor(name));
     }
 
     Output outputOf(Command command) {
@@ -255,15 +272,15 @@ public final class Children {
     }
 
     /** Passes the input in a file, so that no writer waits; the file is deleted once the child has opened it. */
-    private Process start(Command command, Output output) {
+    private Process start(Command command, Launcher launcher, Output output) {
         if (command.input().isEmpty()) {
-            return start(command, output, NULL);
+            return start(command, launcher, output, NULL);
         }
         Path input = null;
         try {
             input = Files.createTempFile(outputDirectory, "input-", ""); // mode 0600
             Files.writeString(input, command.input());
-            return start(command, output, input.toFile());
+            return start(command, launcher, output, input.toFile());
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "cannot write the input of " + command.argv().getFirst() + " to " + outputDirectory + ": " + e, e);
@@ -274,13 +291,11 @@ public final class Children {
         }
     }
 
-    private static Process start(Command command, Output output, File input) {
-        return start(
-                command,
-                builder(command, output)
-                        .redirectInput(ProcessBuilder.Redirect.from(input))
-                        .redirectOutput(
-                                ProcessBuilder.Redirect.appendTo(output.out().toFile())));
+    private static Process start(Command command, Launcher launcher, Output output, File input) {
+        ProcessBuilder builder = builder(command, output)
+                .redirectInput(ProcessBuilder.Redirect.from(input))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(output.out().toFile()));
+        return start(command, launcher, builder, output);
     }
 
     private static ProcessBuilder builder(Command command, Output output) {
@@ -292,10 +307,9 @@ public final class Children {
         return builder.command(command.argv());
     }
 
-    private static Process start(Command command, ProcessBuilder builder) {
+    private static Process start(Command command, Launcher launcher, ProcessBuilder builder, Output output) {
         try {
-            return Processes.CURRENT.startLeader(
-                    builder, Containment.marks(command).orElse(List.of()));
+            return launcher.start(builder, Containment.marks(command).orElse(List.of()), output);
         } catch (IOException e) {
             throw new UncheckedIOException(command.argv().getFirst() + " could not be started: " + e.getMessage(), e);
         }

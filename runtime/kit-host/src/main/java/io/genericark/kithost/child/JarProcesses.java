@@ -8,6 +8,9 @@ import io.genericark.process.FileAccess;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
 import io.genericark.process.Processes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +41,29 @@ public final class JarProcesses {
         tag.putInto(builder.environment());
         ctx.runMark().putInto(builder.environment());
         return builder;
+    }
+
+    /**
+     * Sends the output of a daemon's process to its files, because a pipe would close with the kit-host.
+     *
+     * @param earlier how many programs the action has started before
+     */
+    public static void keepOutput(
+            ProcessBuilder builder, Keepers keepers, Children children, MarkedContext ctx, int earlier) {
+        try {
+            Path file = keepers.canRun()
+                    ? keepers.inlet()
+                    : plainFile(children.fresh(ctx.tag() + ".builder" + earlier), ctx);
+            var output = ProcessBuilder.Redirect.appendTo(file.toFile());
+            builder.redirectOutput(output).redirectError(output);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot keep the output of " + ctx.tag() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static Path plainFile(Output output, MarkedContext ctx) {
+        var _ = ctx.tryFollowing(List.of(output.out()));
+        return output.out();
     }
 
     /**

@@ -25,6 +25,7 @@ import io.genericark.kitclient.secrets.SecretParameters;
 import io.genericark.kithost.adapter.AdapterKit;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.child.JarProcesses;
+import io.genericark.kithost.child.Keepers;
 import io.genericark.kithost.supervision.Supervision;
 import io.genericark.process.Account;
 import io.genericark.process.Boottime;
@@ -51,7 +52,7 @@ import org.slf4j.Logger;
  * What a kit sees of one {@link ActionRun}: its resource, parameters, remaining time and gate. It also collects what the kit reports on the
  * way, such as warnings and release steps. Thread-safe, because a kit may use it from threads of its own.
  */
-final class ActionContext implements HostContext {
+final class ActionContext implements HostContext, Keepers.Source {
 
     private final ActionRequest request;
     private final HostSettings settings;
@@ -104,12 +105,13 @@ final class ActionContext implements HostContext {
     ActionContext forStep(KitAction step, Duration timeout) {
         String id = hostId + (step == KitAction.QUICK_CHECK ? ".check" : "." + step.word());
         var context = new ActionContext(request.asStep(step, timeout.toMillis()), settings, id, rights, resources, out);
-        context.supervision = supervision;
+        Optional.ofNullable(supervision).ifPresent(context::superviseBy);
         return context;
     }
 
     void superviseBy(Supervision next) {
         supervision = next;
+        masking.watch(next::mask);
     }
 
     void runAs(Optional<Account> user) {
@@ -453,7 +455,16 @@ final class ActionContext implements HostContext {
     @Override
     public ProcessBuilder processBuilder(List<String> command) {
         hasBuiltProcesses = true;
-        return JarProcesses.builder(this, command);
+        ProcessBuilder builder = JarProcesses.builder(this, command);
+        keepers()
+                .ifPresent(keepers -> JarProcesses.keepOutput(
+                        builder, keepers, resources.children(), this, spawned.getAndIncrement()));
+        return builder;
+    }
+
+    @Override
+    public Optional<Keepers> keepers() {
+        return Optional.ofNullable(supervision).filter(_ -> isStart()).flatMap(Supervision::keepers);
     }
 
     @Override

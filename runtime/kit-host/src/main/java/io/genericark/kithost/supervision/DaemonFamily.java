@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,15 @@ final class DaemonFamily {
             boolean isStarting = ProcessStop.millisSince(startedNanos) < longestStart.toMillis();
             succession = succession.next(roots, parents, isStarting ? Stage.STARTING : Stage.RUNNING);
         }
+    }
+
+    /** The main processes at the last reading, and the last one that had exited. */
+    List<Long> lastMain() {
+        return succession == null
+                ? List.of()
+                : Stream.concat(succession.main().stream(), exit().map(Exit::process).stream())
+                        .map(Root::pid)
+                        .toList();
     }
 
     boolean hasCrashed() {

@@ -1,36 +1,41 @@
 package io.genericark.kithost.supervision;
 
 import io.genericark.kitclient.secrets.Masking;
+import io.genericark.kithost.child.Keepers;
+import io.genericark.logging.LogLine;
+import io.genericark.logging.OutputFiles;
 import io.genericark.process.ProcessTable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies what a daemon prints to the log of its resource. The daemon writes to files, which outlast the kit-host, and each of its actions
- * copies what is new. The files stay open, because those that may have a secret are deleted. Thread-safe.
+ * What a daemon prints. Its {@link Keepers} write that to its {@link OutputFiles}. A daemon without a keeper writes to plain files, from which
+ * each of its actions copies what is new: on Windows, without Perl, and if 0.7.0 has started it. Those files stay open, because the ones that
+ * may have a secret are deleted. Thread-safe.
  */
 final class DaemonOutput {
     private static final Logger LOG = LoggerFactory.getLogger(DaemonOutput.class);
 
-    /** Of one file at one action, so that a daemon which logs each request cannot flood the node's log. */
-    private static final int MOST_BYTES = 32 * 1024;
+    /** Of one plain file at one action, which must not take long. */
+    private static final int MOST_BYTES = 1024 * 1024;
 
-    private static final int MOST_LINES = 200;
     private static final int MOST_FILES = 16;
-    private static final int LAST_LINES = 3;
 
-    private final List<RandomAccessFile> files = new ArrayList<>();
-    private final Deque<String> last = new ArrayDeque<>();
-    private Masking secretsOfStart = new Masking();
+    private final OutputFiles files;
+    private final Keepers keepers;
+    private final List<RandomAccessFile> plainFiles = new ArrayList<>();
+    private final Set<String> secrets = new HashSet<>();
+    private final Masking masking = new Masking();
     private boolean isKnown;
 
     /** Whether a line without its end is copied. */
@@ -39,20 +44,35 @@ final class DaemonOutput {
         NOW
     }
 
-    /** @param secrets those that the start uses, and that its processes may print */
-    synchronized void begin(Masking secrets) {
-        secretsOfStart = secrets;
-        last.clear();
+    DaemonOutput(OutputFiles files, Path keepersDirectory) {
+        this.files = files;
+        this.keepers = new Keepers(keepersDirectory, files);
+    }
+
+    Keepers keepers() {
+        return keepers;
+    }
+
+    /** An action uses this secret, so the daemon may print it from now on. */
+    synchronized void mask(String secret) {
+        if (secrets.add(secret)) {
+            masking.add(secret);
+            keepers.mask(secret);
+        }
+    }
+
+    synchronized void begin() {
+        keepers.beforeStart();
         isKnown = true;
     }
 
     synchronized boolean tryFollowing(List<Path> outputFiles) {
         try {
             for (Path file : outputFiles) {
-                files.add(new RandomAccessFile(file.toFile(), "r"));
+                plainFiles.add(new RandomAccessFile(file.toFile(), "r"));
             }
-            while (files.size() > MOST_FILES) { // each recover adds some
-                files.remove(MOST_FILES / 2).close();
+            while (plainFiles.size() > MOST_FILES) { // each recover adds some
+                plainFiles.remove(MOST_FILES / 2).close();
             }
             return true;
         } catch (IOException e) {
@@ -61,7 +81,7 @@ final class DaemonOutput {
         }
     }
 
-    /** Finds the files of a daemon that an earlier kit-host has started, and follows them from their present end. */
+    /** Finds the plain files of a daemon that an earlier kit-host has started, and follows them from their present end. */
     synchronized void adopt(ServiceProcesses processes, Path directory) {
         if (isKnown) {
             return;
@@ -76,11 +96,11 @@ final class DaemonOutput {
         forEach(file -> file.seek(file.length()));
     }
 
-    synchronized void copyTo(Logger log, Rest rest) {
-        forEach(file -> copy(file, log, rest));
+    synchronized void copy(Rest rest) {
+        forEach(file -> copy(file, rest));
     }
 
-    private void copy(RandomAccessFile file, Logger log, Rest rest) throws IOException {
+    private void copy(RandomAccessFile file, Rest rest) throws IOException {
         long length = file.length();
         long known = file.getFilePointer() > length ? 0 : file.getFilePointer(); // a long file is emptied
         long from = Math.max(known, length - MOST_BYTES);
@@ -91,34 +111,44 @@ final class DaemonOutput {
             end--;
         }
         file.seek(from > known && end == 0 ? known : from + end);
-        List<String> lines = secretsOfStart
-                .apply(new String(bytes, 0, end, StandardCharsets.UTF_8))
+        var lines = new ArrayList<>(masking.apply(new String(bytes, 0, end, StandardCharsets.UTF_8))
                 .lines()
-                .skip(from > known ? 1 : 0) // it may begin within a secret
-                .filter(line -> !line.isBlank())
-                .toList();
-        if (!lines.isEmpty() && (from > known || lines.size() > MOST_LINES)) {
-            log.info("(earlier output is left out; give the daemon a log file of its own)");
+                .toList());
+        if (!lines.isEmpty() && from > known) { // the first line may begin within a secret
+            lines.set(
+                    0,
+                    "ark: lines are missing here, because the daemon has printed more than 1 MiB since its last check");
         }
-        for (String line : lines.subList(Math.max(0, lines.size() - MOST_LINES), lines.size())) {
-            log.info("{}", line);
-            last.add(line.strip());
-            if (last.size() > LAST_LINES) {
-                last.remove();
-            }
+        if (!lines.isEmpty()) {
+            files.append(Instant.now(), lines);
         }
     }
 
-    /** The last lines that were copied, on one line. */
-    synchronized String lastLines() {
-        return String.join(" | ", last);
-    }
-
-    /** Call it when no process is left. */
-    synchronized void end(Logger log) {
-        copyTo(log, Rest.NOW);
+    /** Call it when no process is left. Returns when the files have all lines. */
+    synchronized void end() {
+        keepers.awaitAll();
+        copy(Rest.NOW);
         forEach(RandomAccessFile::close);
-        files.clear();
+        plainFiles.clear();
+    }
+
+    /** The number after which later lines follow. */
+    long position() {
+        return files.end();
+    }
+
+    /** The last lines since this position, without the blank ones. */
+    List<String> linesAfter(long position, int most) {
+        try {
+            var lines = files.after(position, Integer.MAX_VALUE).stream()
+                    .map(LogLine::text)
+                    .filter(line -> !line.isBlank())
+                    .toList();
+            return lines.subList(Math.max(0, lines.size() - most), lines.size());
+        } catch (IOException e) {
+            LOG.warn("cannot read the output of {}: {}", files.tag(), e.toString());
+            return List.of();
+        }
     }
 
     private interface FileAction {
@@ -126,11 +156,11 @@ final class DaemonOutput {
     }
 
     private void forEach(FileAction action) {
-        for (RandomAccessFile file : files) {
+        for (RandomAccessFile file : plainFiles) {
             try {
                 action.on(file);
             } catch (IOException e) {
-                LOG.warn("cannot read the output of a daemon: {}", e.toString());
+                LOG.warn("cannot copy the output of {}: {}", files.tag(), e.toString());
             }
         }
     }

@@ -9,15 +9,19 @@ import io.genericark.kitclient.protocol.Observation.Detail;
 import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.HostContext;
+import io.genericark.kithost.child.Keepers;
 import io.genericark.kithost.supervision.DaemonOutput.Rest;
 import io.genericark.kithost.supervision.ProcessStop.Asked;
 import io.genericark.process.Account;
 import io.genericark.process.Boottime;
+import io.genericark.process.ProcessActivity;
 import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +46,7 @@ final class DaemonSupervision extends Supervision {
     /** The check of a stopped service may get no answer. */
     private static final Duration BEFORE_A_START = Duration.ofSeconds(2);
 
+    private static final int LINES_BY_HAND = 200;
     private static final long SHORTEST_PAUSE_MILLIS = 5;
     private static final long LONGEST_PAUSE_MILLIS = 500;
 
@@ -73,7 +78,7 @@ final class DaemonSupervision extends Supervision {
             }
             ctx.gate().check();
         }
-        resource.output().end(ctx.log());
+        resource.output().end();
         Reply free = runs ? Reply.OK : awaitNoOtherCopy(calls);
         return free.isOk() ? launch(calls, KitAction.RESTORE) : free;
     }
@@ -134,9 +139,12 @@ final class DaemonSupervision extends Supervision {
         if (action == KitAction.RESTORE) {
             resource.family().forget();
         }
-        resource.output().begin(ctx.masking());
+        resource.output().begin();
+        resource.crashes().wasAliveAfter(ProcessActivity.oomKills());
+        long position = resource.output().position();
         try {
             Reply reply = calls.call(action);
+            resource.output().keepers().closeInlet();
             if (!reply.isOk()) {
                 return reply;
             } else if (action == KitAction.RESTORE || !declaration.has(KitAction.QUICK_CHECK)) {
@@ -147,7 +155,18 @@ final class DaemonSupervision extends Supervision {
             resource.family().afterRepair();
             return Reply.OK;
         } finally {
-            resource.output().copyTo(ctx.log(), Rest.LATER);
+            resource.output().keepers().closeInlet();
+            resource.output().copy(Rest.LATER);
+            showByHand(calls, position);
+        }
+    }
+
+    /** Whoever runs an action by hand, as with {@code ark kit run}, sees only the log of that action. */
+    private void showByHand(KitCalls calls, long position) {
+        if (!calls.request().isObserved()) {
+            resource.output()
+                    .linesAfter(position, LINES_BY_HAND)
+                    .forEach(calls.context().log()::info);
         }
     }
 
@@ -163,6 +182,7 @@ final class DaemonSupervision extends Supervision {
         boolean hasOnlyDoubted = true;
         String why = "";
         while (resource.processes().exist()) {
+            resource.output().copy(Rest.LATER);
             Reply checked = ask(calls);
             Outcome seen = checked.outcome();
             // the last check has only what is left of the time
@@ -223,7 +243,7 @@ final class DaemonSupervision extends Supervision {
     }
 
     private String withoutProcesses(KitCalls calls) throws InterruptedException {
-        String printed = lastOutput(calls.context());
+        String printed = howItEnded();
         if (declaration.has(KitAction.QUICK_CHECK) && ask(calls).outcome().isInService()) {
             return contradiction(
                     calls,
@@ -237,9 +257,17 @@ final class DaemonSupervision extends Supervision {
     }
 
     /** The end of a sentence about processes that have ended. */
-    private String lastOutput(HostContext ctx) {
-        resource.output().end(ctx.log());
-        String lines = Stream.of(resource.output().lastLines(), logFiles.lastLines())
+    private String howItEnded() {
+        resource.output().end();
+        return resource.crashes()
+                        .ofDaemon(resource.family().lastMain())
+                        .map(end -> ": " + end)
+                        .orElse("")
+                + lastOutput();
+    }
+
+    private String lastOutput() {
+        String lines = Stream.concat(resource.crashes().lastLines().stream(), Stream.of(logFiles.lastLines()))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(" | "));
         return lines.isEmpty() ? "" : "; it printed last: " + lines;
@@ -276,6 +304,7 @@ final class DaemonSupervision extends Supervision {
         hasBegunStop = true;
         resource.family().forget();
         resource.output().adopt(resource.processes(), resource.work());
+        long position = resource.output().position();
         boolean hasRemove = declaration.has(KitAction.REMOVE);
         Reply removed = hasRemove
                 ? calls.callWithin(KitAction.REMOVE, timeout.dividedBy(2).plusMillis(1))
@@ -284,13 +313,15 @@ final class DaemonSupervision extends Supervision {
             ctx.warn(removed.warning());
         }
         Reply ended = endProcesses(calls, since, timeout, hasRemove ? Asked.THE_KIT : Asked.NOBODY);
-        resource.output().end(ctx.log());
+        resource.output().end();
+        showByHand(calls, position);
         return ended.isOk() && !removed.isOk() ? Reply.of(Outcome.BROKEN, removed.reason()) : ended;
     }
 
     /** Where the service should be stopped, the kit's check looks for a copy that ark has not started. */
     @Override
     Reply check(KitCalls calls) {
+        OptionalLong oomKills = ProcessActivity.oomKills();
         boolean runs = resource.processes().exist();
         boolean isRegular = calls.request().isRegularCheck();
         boolean hasCheck = declaration.has(KitAction.QUICK_CHECK);
@@ -299,15 +330,13 @@ final class DaemonSupervision extends Supervision {
         }
         if (isRegular && runs) {
             resource.family().update(calls.timeouts().restore());
+            if (!resource.family().hasCrashed()) {
+                resource.crashes().wasAliveAfter(oomKills);
+            }
         }
         Reply reply;
         if (!runs && (isRegular || !hasCheck)) {
-            reply = new Reply(
-                    Outcome.FAILED,
-                    "no process of it is left" + lastOutput(calls.context()),
-                    "",
-                    Detail.STOPPED,
-                    false);
+            reply = new Reply(Outcome.FAILED, "no process of it is left" + howItEnded(), "", Detail.STOPPED, false);
         } else {
             reply = hasCheck ? calls.call(KitAction.QUICK_CHECK) : Reply.of(Outcome.HEALTHY, "");
             reply = isRegular ? withMainProcess(calls, reply) : reply;
@@ -318,7 +347,7 @@ final class DaemonSupervision extends Supervision {
                 resource.noteCommands();
             }
             resource.output().adopt(resource.processes(), resource.work());
-            resource.output().copyTo(calls.context().log(), Rest.LATER);
+            resource.output().copy(Rest.LATER);
         }
         return reply;
     }
@@ -331,12 +360,13 @@ final class DaemonSupervision extends Supervision {
         }
         boolean hasCheck = declaration.has(KitAction.QUICK_CHECK);
         boolean hasCrashed = resource.family().hasCrashed();
-        String fact = "its main process " + exit.process().name() + " ("
-                + exit.process().pid() + ") has exited";
+        long pid = exit.process().pid();
+        String fact = "its main process "
+                + resource.crashes().ofProcess(pid).orElse(exit.process().name() + " (" + pid + ") has exited");
         if (hasCrashed && (!hasCheck || checked.outcome() == Outcome.FAILED)) {
             return new Reply(
                     Outcome.FAILED,
-                    hasCheck ? checked.reason() + "; " + fact : fact + ", and has left " + remaining(),
+                    (hasCheck ? checked.reason() + "; " + fact : fact + ", and has left " + remaining()) + lastOutput(),
                     "",
                     hasCheck ? checked.detail() : Detail.STOPPED,
                     checked.hasAskedElsewhere());
@@ -376,6 +406,16 @@ final class DaemonSupervision extends Supervision {
         if (hasBegunStop) {
             resource.stop(declaration.stopSignal()).sentByTheKit(pid, signal);
         }
+    }
+
+    @Override
+    public Optional<Keepers> keepers() {
+        return Optional.of(resource.output().keepers());
+    }
+
+    @Override
+    public void mask(String secret) {
+        resource.output().mask(secret);
     }
 
     @Override

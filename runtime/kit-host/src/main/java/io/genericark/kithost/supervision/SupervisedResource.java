@@ -7,6 +7,8 @@ import io.genericark.kitclient.protocol.Observation.Answer;
 import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.HostContext;
+import io.genericark.logging.OutputFiles;
+import io.genericark.process.FileAccess;
 import io.genericark.process.ProcessStat;
 import io.genericark.process.Signals;
 import io.genericark.release.ReleaseFiles;
@@ -23,9 +25,10 @@ public final class SupervisedResource {
     private final String tag;
     private final HostSettings settings;
     private final ServiceProcesses processes;
-    private final DaemonOutput output = new DaemonOutput();
+    private final DaemonOutput output;
     private final Silence silence = new Silence(this::everyProcess);
     private final DaemonFamily family;
+    private final CrashReport crashes;
     private StartedProcesses started;
     private Answer whenStopped = Answer.NOT_ASKED;
     private @Nullable ProcessStop stop;
@@ -39,6 +42,10 @@ public final class SupervisedResource {
         this.tag = tag;
         this.settings = settings;
         this.processes = ServiceProcesses.of(tag);
+        this.output = new DaemonOutput(
+                OutputFiles.of(settings.output(), tag),
+                work().resolve("keepers").resolve(FileAccess.CURRENT.nameFor(tag)));
+        this.crashes = new CrashReport(output);
         this.family = new DaemonFamily(processes);
         this.started = new StartedProcesses(processes);
     }
@@ -72,6 +79,10 @@ public final class SupervisedResource {
 
     DaemonFamily family() {
         return family;
+    }
+
+    CrashReport crashes() {
+        return crashes;
     }
 
     Silence silence() {

@@ -11,6 +11,7 @@ import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.LocalCheck;
+import io.genericark.kithost.child.Keepers;
 import io.genericark.kithost.supervision.ProcessStop.Asked;
 import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
@@ -77,6 +78,14 @@ public abstract sealed class Supervision permits DaemonSupervision, DelegatingSu
     public boolean tryFollowing(List<Path> outputFiles) {
         return false;
     }
+
+    /** Those of a daemon. Any thread. */
+    public Optional<Keepers> keepers() {
+        return Optional.empty();
+    }
+
+    /** The action uses this secret, which the service may print. Any thread. */
+    public void mask(String secret) {}
 
     /** Performs the action with one version of the kit. After an edit, another version may follow. */
     public final Reply perform(KitCalls calls) throws KitException, InterruptedException {

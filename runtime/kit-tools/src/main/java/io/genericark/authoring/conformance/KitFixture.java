@@ -361,6 +361,8 @@ public final class KitFixture implements AutoCloseable {
         processes().forEach(untagged::remove);
         MarkedProcesses.carrying(Set.of(place.guard(), MarkedContext.sharedMark(tag())))
                 .forEach(untagged::remove);
+        MarkedProcesses.carrying(Set.of(place.guard(), MarkedContext.keeperMark()))
+                .forEach(untagged::remove);
         return untagged;
     }
 

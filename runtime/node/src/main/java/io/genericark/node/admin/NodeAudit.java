@@ -131,6 +131,7 @@ final class NodeAudit {
                     AdminRequest.Operations _,
                     AdminRequest.OneOperation _,
                     AdminRequest.Logs _,
+                    AdminRequest.DaemonOutput _,
                     AdminRequest.Audit _,
                     AdminRequest.Measurements _,
                     AdminRequest.ProtectionPeriods _,

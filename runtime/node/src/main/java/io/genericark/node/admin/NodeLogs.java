@@ -10,6 +10,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.logging.LogLine;
+import io.genericark.logging.OutputFiles;
 import io.genericark.logging.RecentLines;
 import io.genericark.node.common.NodeLog;
 import io.genericark.node.common.NodeSettings;
@@ -17,12 +18,13 @@ import io.genericark.node.common.ReplicatedState;
 import io.genericark.timing.DelayHistory;
 import io.genericark.timing.Delays;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/** The log, the audit trail and the measured delays of this node. Blocks on the disk. */
+/** The log, the output of daemons, the audit trail and the measured delays of this node. Blocks on the disk. */
 final class NodeLogs {
     private static final int MOST_LINES = 10_000;
     private static final int MOST_ENTRIES = 1_000;
@@ -30,6 +32,7 @@ final class NodeLogs {
     private final NodeId self;
     private final Supplier<ClusterState> state;
     private final Optional<RecentLines> recent;
+    private final Path output;
     private final AuditTrail trail;
     private final LongFunction<Delays> delaysSince;
 
@@ -38,6 +41,7 @@ final class NodeLogs {
                 settings.self(),
                 replicatedState::state,
                 NodeLog.recent(),
+                settings.stateDir().resolve(OutputFiles.DIRECTORY),
                 new AuditTrail(settings.stateDir().resolve("audit")),
                 delays::since);
     }
@@ -46,11 +50,13 @@ final class NodeLogs {
             NodeId self,
             Supplier<ClusterState> state,
             Optional<RecentLines> recent,
+            Path output,
             AuditTrail trail,
             LongFunction<Delays> delaysSince) {
         this.self = self;
         this.state = state;
         this.recent = recent;
+        this.output = output;
         this.trail = trail;
         this.delaysSince = delaysSince;
     }
@@ -80,6 +86,22 @@ final class NodeLogs {
             return new AdminReply.LogLines(found.lines(), found.hasEarlier(), found.last());
         } catch (IOException e) {
             return failed(Failure.UNAVAILABLE, Message.of("{} cannot read its log: {}", self, e));
+        }
+    }
+
+    /** Unreadable files are refused, because a node that is too old for this request answers that it is unavailable. */
+    AdminReply output(AdminRequest.DaemonOutput asked) {
+        try {
+            var found = OutputFiles.of(output, asked.tag().value())
+                    .find(new RecentLines.Query(
+                            asked.after(),
+                            asked.before(),
+                            asked.sinceMillis(),
+                            Math.clamp(asked.count(), 1, MOST_LINES),
+                            _ -> true));
+            return new AdminReply.LogLines(found.lines(), found.hasEarlier(), found.last());
+        } catch (IOException e) {
+            return failed(Failure.REFUSED, Message.of("{} cannot read its log: {}", self, e));
         }
     }
 

@@ -34,6 +34,7 @@ record OwnAnswers(
     AdminReply answer(AdminRequest.ToNode request) {
         return switch (request) {
             case AdminRequest.Logs asked -> logs.lines(asked);
+            case AdminRequest.DaemonOutput asked -> logs.output(asked);
             case AdminRequest.Audit asked -> logs.audit(asked);
             case AdminRequest.Measurements asked -> logs.measurements(asked);
             case AdminRequest.ProtectionPeriods asked -> protection.answer(asked);

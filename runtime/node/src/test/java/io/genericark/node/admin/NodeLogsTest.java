@@ -21,11 +21,13 @@ import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.logging.LogLine;
+import io.genericark.logging.OutputFiles;
 import io.genericark.logging.RecentLines;
 import io.genericark.timing.Delays;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,16 +76,15 @@ class NodeLogsTest {
                 self,
                 () -> state,
                 Optional.of(recent),
+                dir.resolve(self.value()).resolve("output"),
                 new AuditTrail(dir.resolve(self.value()).resolve("audit")),
                 since -> Delays.NONE);
         logs.put(self, own);
-        return new PeerRequests(
-                self,
-                () -> state,
-                peers,
-                request -> request instanceof AdminRequest.Audit audit
-                        ? own.audit(audit)
-                        : own.lines((AdminRequest.Logs) request));
+        return new PeerRequests(self, () -> state, peers, request -> switch (request) {
+            case AdminRequest.Audit audit -> own.audit(audit);
+            case AdminRequest.DaemonOutput output -> own.output(output);
+            default -> own.lines((AdminRequest.Logs) request);
+        });
     }
 
     private byte[] ask(NodeId node, byte[] question) throws IOException {
@@ -111,6 +112,16 @@ class NodeLogsTest {
         assertThat(texts(a.ask(logs(A, Level.TRACE, "")))).containsExactly("web: logged by node-a", "something else");
         assertThat(texts(a.ask(logs(B, Level.TRACE, "web")))).containsExactly("web: logged by node-b");
         assertThat(texts(a.ask(logs(B, Level.WARN, "")))).containsExactly("something else");
+    }
+
+    @Test
+    void aNodeShowsWhatADaemonHasPrintedOnAnother() throws IOException {
+        OutputFiles.of(dir.resolve("node-b/output"), "web").append(Instant.ofEpochMilli(NOON), List.of("listening"));
+
+        assertThat(texts(a.ask(new AdminRequest.DaemonOutput(B, new Tag("web"), 0, Long.MAX_VALUE, 0, 10))))
+                .containsExactly("listening");
+        assertThat(texts(a.ask(new AdminRequest.DaemonOutput(A, new Tag("web"), 0, Long.MAX_VALUE, 0, 10))))
+                .isEmpty();
     }
 
     @Test

@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
         name = "logs",
         description = {
             "Shows the logs of all nodes, in order of time.",
+            "With a tag, it also shows what the daemon of that resource has printed.",
             "Exit code 3 if a node did not answer; the others are shown."
         })
 public final class LogsCommand extends Subcommand implements Callable<Integer> {
@@ -151,7 +152,7 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
     /** Says once that a node does not answer, and goes on; also when the one on this machine restarts. */
     private void follow(NodeLogReader reader, EachNode<NodeLogReader.Part> first, Predicate<LoggedLine> once)
             throws InterruptedException {
-        var last = new HashMap<NodeId, Long>();
+        var last = new HashMap<NodeId, NodeLogReader.Position>();
         var silent = new TreeSet<>(first.missing().keySet());
         remember(last, first.answers());
         var snapshot = snapshot();
@@ -160,7 +161,7 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
             var next = EachNode.ask(
                     nodes(snapshot),
                     each -> last.containsKey(each)
-                            ? reader.after(each, last.getOrDefault(each, 0L), MOST)
+                            ? reader.after(each, last.getOrDefault(each, NodeLogReader.Position.START), MOST)
                             : reader.latest(each, SHOWN));
             var text = text(snapshot);
             LoggedLine.merged(next.answers(), NodeLogReader.Part::lines).stream()
@@ -177,8 +178,8 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
         }
     }
 
-    private static void remember(Map<NodeId, Long> last, Map<NodeId, NodeLogReader.Part> answers) {
-        answers.forEach((each, part) -> last.merge(each, part.last(), Math::max));
+    private static void remember(Map<NodeId, NodeLogReader.Position> last, Map<NodeId, NodeLogReader.Part> answers) {
+        answers.forEach((each, part) -> last.put(each, part.last()));
     }
 
     /** A fresh snapshot, because nodes may have joined; the given one while the local node restarts. */
