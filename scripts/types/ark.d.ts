@@ -18,6 +18,20 @@ declare namespace ark {
     stopSignal?: 'TERM' | 'INT' | 'QUIT' | 'HUP' | 'USR1' | 'USR2' | 'WINCH' | 'KILL';
     /** The user as whom the programs of a daemon run, with that user's groups and home directory. */
     user?: string;
+    /** Where the programs of a daemon run. In this key, in `user` and in the next six, %{NAME} stands for a parameter. */
+    workingDirectory?: string;
+    /** Their variables: an object, or a text such as 'A=1 B="two words"'. */
+    environment?: Record<string, string | number | boolean> | string;
+    /** A file of lines NAME=VALUE, which override `environment`. After a '-', it may be missing. */
+    environmentFile?: string;
+    /** The name of a directory in /run, which belongs to the user from the start until the stop. */
+    runtimeDirectory?: string;
+    /** How many files each process may open: a number, or 'SOFT:HARD'. */
+    limitNofile?: number | string;
+    /** A size such as '2G'. The check fails while the processes together use more. */
+    memoryMax?: string;
+    /** A line for /bin/sh, which runs as root before each restore, and must succeed. */
+    beforeStartAsRoot?: string;
     /** Whether its checks ask AWS or another machine: a timeout or a refused connection is then unknown. */
     remote?: boolean;
     /** True if quickCheck notices a stopped service, so that it confirms each remove. False if it may stay healthy, as for a route. */

@@ -40,6 +40,13 @@ class Kit(TypedDict, total=False):
     type: Literal["daemon", "managed", "external"]
     stopSignal: Literal["TERM", "INT", "QUIT", "HUP", "USR1", "USR2", "WINCH", "KILL"]
     user: str
+    workingDirectory: str
+    environment: Union[str, Mapping[str, Word]]
+    environmentFile: str
+    runtimeDirectory: str
+    limitNofile: Union[int, str]
+    memoryMax: str
+    beforeStartAsRoot: str
     remote: bool
     checkAfterRemove: bool
     synchronous: bool

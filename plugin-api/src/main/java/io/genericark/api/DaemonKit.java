@@ -58,6 +58,16 @@ public interface DaemonKit extends RecoveryKit {
         return Optional.empty();
     }
 
+    /**
+     * The directory, variables and limits of the kit's programs. Always returns the same value.
+     *
+     * @return {@link Surroundings#NONE} by default
+     * @since 0.8.0
+     */
+    default Surroundings surroundings() {
+        return Surroundings.NONE;
+    }
+
     /** Override this to ask the service to stop in its own way. It has half of the timeout; only then does the runtime send the signal. */
     @Override
     default void remove(KitContext ctx) throws KitException {}

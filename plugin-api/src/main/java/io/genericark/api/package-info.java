@@ -6,7 +6,8 @@
  * <ul>
  *   <li>What a kit is: {@link io.genericark.api.RecoveryKit}, {@link io.genericark.api.KitDescriptor},
  *       {@link io.genericark.api.ParameterSpec}, {@link io.genericark.api.ParameterType},
- *       {@link io.genericark.api.ActionTimeouts}, {@link io.genericark.api.Ability}.
+ *       {@link io.genericark.api.ActionTimeouts}, {@link io.genericark.api.Ability},
+ *       {@link io.genericark.api.Surroundings}.
  *   <li>What it receives: {@link io.genericark.api.KitContext}, {@link io.genericark.api.Parameters},
  *       {@link io.genericark.api.Gate}, {@link io.genericark.api.LetGoStep}.
  *   <li>What it returns: {@link io.genericark.api.Health}, {@link io.genericark.api.KitException}.

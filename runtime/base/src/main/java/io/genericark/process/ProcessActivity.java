@@ -2,11 +2,14 @@ package io.genericark.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,6 +55,36 @@ public final class ProcessActivity {
         } catch (IOException anotherSystem) {
             return OptionalLong.empty();
         }
+    }
+
+    /**
+     * The bytes of memory that these processes use together, without the cache of files; empty if that is within the limit. The quick sum
+     * counts a shared page for each process, so only a sum above the limit is worth the exact one. Source: proc_pid_status(5), proc_pid_smaps(5).
+     */
+    public static OptionalLong memoryAbove(Collection<Long> pids, long limit) {
+        if (bytes(pids, "status", "(RssAnon|RssShmem):.*") <= limit) {
+            return OptionalLong.empty();
+        }
+        long exact = bytes(pids, "smaps_rollup", "(Pss_Anon|Pss_Shmem):.*");
+        return exact > limit ? OptionalLong.of(exact) : OptionalLong.empty();
+    }
+
+    private static long bytes(Collection<Long> pids, String file, String lines) {
+        var wanted = Pattern.compile(lines).asMatchPredicate();
+        long kibibytes = 0;
+        for (long pid : pids) {
+            try {
+                kibibytes +=
+                        Files.readAllLines(Path.of("/proc", Long.toString(pid), file), StandardCharsets.ISO_8859_1)
+                                .stream()
+                                .filter(wanted)
+                                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                                .sum();
+            } catch (IOException ended) {
+                // it uses nothing
+            }
+        }
+        return kibibytes << 10;
     }
 
     /** What it and its ended children have written for a disk, without pipes and sockets. Source: proc_pid_io(5). */

@@ -447,6 +447,8 @@ class DeclaredKitsTest {
             type = managed                      | remove is missing
             user = shop                         | user is for daemons
             type = daemon, stopSignal = STOP    | use one of
+            type = managed, memoryMax = 1G      | memoryMax is for daemons
+            type = daemon, user = "%{who}"      | 'who' is no parameter of this kit
             type = managed, releaseStep = none  | declare type = external
             """)
     void aWrongDeclarationSaysWhatToWrite(String description, String advice) {

@@ -6,6 +6,7 @@ import io.genericark.kitclient.secrets.SecretFiles;
 import io.genericark.kithost.child.ActionProcesses;
 import io.genericark.kithost.child.ChildResult;
 import io.genericark.kithost.child.ExecRequest;
+import io.genericark.kithost.child.ProgramSetup;
 import io.genericark.process.Processes;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,8 +57,9 @@ record ExecCalls(KitContext ctx, ActionProcesses processes, Needs needs, CallHis
 
     private boolean isInstalled(ExecRequest request) {
         Path directory = request.directory().orElse(processes.directory());
+        String inherited = Objects.requireNonNullElse(System.getenv("PATH"), "/bin:/usr/bin");
         String path = request.environment()
-                .getOrDefault("PATH", Objects.requireNonNullElse(System.getenv("PATH"), "/bin:/usr/bin"));
+                .getOrDefault("PATH", ProgramSetup.of(ctx).variables().getOrDefault("PATH", inherited));
         return Processes.CURRENT.isInstalled(request.argv().getFirst(), directory, path);
     }
 

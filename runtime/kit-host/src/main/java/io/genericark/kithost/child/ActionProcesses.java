@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,23 +76,39 @@ public final class ActionProcesses {
     }
 
     private Children.Launcher launcher(ExecRequest request, Role role) {
-        return keepers(request).map(keepers -> keepers.launcher(role)).orElse(Children.Launcher.DIRECT);
+        var launcher = keepers(request).map(keepers -> keepers.launcher(role)).orElse(Children.Launcher.DIRECT);
+        boolean isOtherUser = request.account().or(this::declaredUser).isPresent();
+        return !isOtherUser || role == Role.SPAWNED_WITH_LOG
+                ? launcher
+                : (program, marks, output) -> launcher.start(program, marks, output.openToItsWriters());
     }
 
     /** Only root can reach the kit's directory, so the program starts in the root directory, as under systemd. */
     private ExecRequest asDeclaredUser(ExecRequest request) {
         return declaredUser()
                 .filter(_ -> request.account().isEmpty())
-                .map(user -> request.as(user, request.argv(), FileAccess.CURRENT.rootDirectory()))
+                .map(user -> request.as(
+                        user,
+                        request.argv(),
+                        ProgramSetup.of(ctx).directory().orElse(FileAccess.CURRENT.rootDirectory())))
                 .orElse(request);
     }
 
-    /** The kit's own file is named from its directory, which the program enters while it is still root. */
+    /**
+     * The kit's own file is named from its directory, which the program enters while it is still root. To leave for a working directory,
+     * it keeps that directory open.
+     */
     private ExecRequest ownFileAsDeclaredUser(ExecRequest request) {
         List<String> argv = new ArrayList<>(request.argv());
+        Optional<Path> working = ProgramSetup.of(ctx).directory();
         return declaredUser()
                 .map(user -> {
-                    argv.set(0, "./" + Path.of(argv.getFirst()).getFileName());
+                    argv.set(
+                            0,
+                            (working.isEmpty() ? "./" : "/dev/fd/9/")
+                                    + Path.of(argv.getFirst()).getFileName());
+                    working.ifPresent(path -> argv.addAll(
+                            0, List.of("/bin/sh", "-c", "exec 9<. && cd \"$0\" && exec \"$@\"", path.toString())));
                     return request.as(user, argv, directory);
                 })
                 .orElse(request);
@@ -179,13 +196,15 @@ public final class ActionProcesses {
 
     private Children.Command command(ExecRequest request, String outputName) {
         Duration left = ctx.timeLeft();
-        List<String> argv =
-                new ArrayList<>(request.account().map(Account::prefix).orElse(List.of()));
-        argv.addAll(request.argv());
+        Set<String> own = new HashSet<>(request.environment().keySet());
+        own.addAll(request.secretEnvironment().keySet());
+        var wrapped = ProgramSetup.of(ctx).wrap(request.argv(), request.account(), own);
+        Map<String, String> environment = new HashMap<>(wrapped.environment());
+        environment.putAll(environment(request));
         var command = new Children.Command(
-                argv,
-                request.directory().orElse(directory),
-                environment(request),
+                wrapped.argv(),
+                request.directory().orElse(directory()),
+                environment,
                 secretEnvironment(request),
                 request.input(),
                 outputName,
@@ -196,7 +215,7 @@ public final class ActionProcesses {
 
     /** The working directory of programs that are given none. */
     public Path directory() {
-        return directory;
+        return ProgramSetup.of(ctx).directory().orElse(directory);
     }
 
     /** The work of an action. */

@@ -12,9 +12,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The processes that a kit in Java starts itself. */
 public final class JarProcesses {
@@ -33,10 +33,12 @@ public final class JarProcesses {
         ProcessMarker tag = new ProcessMarker("ARK_TAG", ctx.tag());
         List<ProcessMarker> groups =
                 MarkedContext.nodeMark().map(node -> List.of(node, tag)).orElse(List.of());
-        List<String> argv = new ArrayList<>(ctx.account().map(Account::prefix).orElse(List.of()));
-        argv.addAll(command);
-        ProcessBuilder builder = new ProcessBuilder(Processes.CURRENT.leaderCommand(argv, groups));
+        ProgramSetup setup = ProgramSetup.of(ctx);
+        var wrapped = setup.wrap(command, ctx.account(), Set.of());
+        ProcessBuilder builder = new ProcessBuilder(Processes.CURRENT.leaderCommand(wrapped.argv(), groups));
+        setup.directory().map(Path::toFile).ifPresent(builder::directory);
         ctx.account().map(Account::environment).ifPresent(builder.environment()::putAll);
+        builder.environment().putAll(wrapped.environment());
         Account.addOwnLoginVariables(builder.environment());
         tag.putInto(builder.environment());
         ctx.runMark().putInto(builder.environment());

@@ -43,6 +43,13 @@ public record Output(Path out, Path err) {
         }
     }
 
+    /** Lets a program of another user open its output again, as {@code /dev/stderr}. No other process gets through the private directory. */
+    Output openToItsWriters() throws IOException {
+        FileAccess.CURRENT.setMode(out, "rw--w--w-");
+        FileAccess.CURRENT.setMode(err, "rw--w--w-");
+        return this;
+    }
+
     boolean isTooLong() {
         return out.toFile().length() + err.toFile().length() > MAX_BYTES;
     }

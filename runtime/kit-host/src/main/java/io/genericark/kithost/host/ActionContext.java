@@ -11,6 +11,7 @@ import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Replicable;
+import io.genericark.api.Surroundings;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.HostSettings;
@@ -26,6 +27,7 @@ import io.genericark.kithost.adapter.AdapterKit;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.child.JarProcesses;
 import io.genericark.kithost.child.Keepers;
+import io.genericark.kithost.child.ProgramSetup;
 import io.genericark.kithost.supervision.Supervision;
 import io.genericark.process.Account;
 import io.genericark.process.Boottime;
@@ -52,7 +54,7 @@ import org.slf4j.Logger;
  * What a kit sees of one {@link ActionRun}: its resource, parameters, remaining time and gate. It also collects what the kit reports on the
  * way, such as warnings and release steps. Thread-safe, because a kit may use it from threads of its own.
  */
-final class ActionContext implements HostContext, Keepers.Source {
+final class ActionContext implements HostContext, Keepers.Source, ProgramSetup.Source {
 
     private final ActionRequest request;
     private final HostSettings settings;
@@ -72,6 +74,7 @@ final class ActionContext implements HostContext, Keepers.Source {
     private volatile @Nullable Supervision supervision;
     private volatile Optional<Account> account = Optional.empty();
     private volatile Optional<ForcedStops> forcedStops = Optional.empty();
+    private volatile ProgramSetup setup = ProgramSetup.NONE;
     private volatile boolean isCheckLocal;
     private volatile boolean hasAskedElsewhere;
     private volatile boolean hasFoundNoService;
@@ -116,6 +119,16 @@ final class ActionContext implements HostContext, Keepers.Source {
 
     void runAs(Optional<Account> user) {
         account = user;
+    }
+
+    /** Call it when the parameters have been read. */
+    void surroundBy(Surroundings declared) throws KitException {
+        setup = ProgramSetup.of(declared, parameters().asTexts(), masking);
+    }
+
+    @Override
+    public ProgramSetup setup() {
+        return setup;
     }
 
     /** Whether the action is a restore or a recover. */

@@ -14,11 +14,15 @@ import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.Accounts;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.LocalCheck;
+import io.genericark.kithost.child.ActionProcesses;
+import io.genericark.kithost.child.ChildResult;
+import io.genericark.kithost.child.ExecRequest;
 import io.genericark.kithost.child.JarProcesses;
 import io.genericark.kithost.supervision.Declaration;
 import io.genericark.kithost.supervision.KitCalls;
 import io.genericark.kithost.supervision.Reply;
 import io.genericark.kithost.supervision.Supervision;
+import io.genericark.process.FileAccess;
 import io.genericark.process.Uninterruptibly;
 import java.io.IOException;
 import java.time.Duration;
@@ -210,7 +214,7 @@ final class ActionRun {
             if (supervision != null) {
                 supervision.endWatch();
             }
-            Supervision chosen = resources.supervision(request, Declaration.of(kit));
+            Supervision chosen = resources.supervision(request, declaration(kit));
             supervision = chosen;
             supervised = kit;
             context.superviseBy(chosen);
@@ -225,6 +229,10 @@ final class ActionRun {
         }
     }
 
+    private Declaration declaration(RecoveryKit kit) {
+        return Declaration.of(kit, request.parameters());
+    }
+
     /** Reads the parameters and finds the kit's user. Returns the answer if the kit cannot be called. */
     private Optional<KitCall.Answer> prepare(RecoveryKit kit) {
         try {
@@ -237,7 +245,9 @@ final class ActionRun {
                 return Optional.of(KitCall.Answer.examined(unreadable));
             }
             context.readParameters(kit);
-            context.runAs(Accounts.toRunAs(Declaration.of(kit).user().orElse("")));
+            Declaration declaration = declaration(kit);
+            context.runAs(Accounts.toRunAs(declaration.user().orElse("")));
+            context.surroundBy(declaration.surroundings());
             return Optional.empty();
         } catch (Throwable e) {
             return Optional.of(beforeTheKit(whenThrown(e)));
@@ -320,6 +330,20 @@ final class ActionRun {
         @Override
         public Reply callWithin(KitAction action, Duration timeout) throws InterruptedException {
             return new ActionRun(context.forStep(action, timeout), resources).asStep(kit);
+        }
+
+        @Override
+        public ChildResult runAsRoot(ExecRequest program) throws KitException, InterruptedException {
+            ActionContext step = context.forStep(request.action(), context.timeLeft());
+            step.startClock();
+            step.readParameters(kit);
+            try {
+                return new ActionProcesses(
+                                resources.children(), step, request.action(), FileAccess.CURRENT.rootDirectory())
+                        .runLogged(program);
+            } finally {
+                var _ = JarProcesses.end(step);
+            }
         }
     }
 

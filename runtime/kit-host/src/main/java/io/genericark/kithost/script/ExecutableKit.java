@@ -225,12 +225,13 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         }
     }
 
-    /** A LifeKeeper script has no description, and gets its parameters in one string. It keeps that if it only declares how it stops. */
+    /** A LifeKeeper script has no description, and gets its parameters in one string. It keeps that if it only declares how it runs and stops. */
     private static Config withInfo(Path file) {
         Config config = config(file);
         boolean isBare = config.hasPath("type")
-                && Set.of("checkAfterRemove", "type", "stopSignal", "user")
-                        .containsAll(config.root().keySet());
+                && config.root().keySet().stream()
+                        .allMatch(key -> Set.of("checkAfterRemove", "type").contains(key)
+                                || ScriptDescription.DAEMON_KEYS.contains(key));
         return !Files.exists(file) || isBare ? config.withFallback(INFO) : config;
     }
 

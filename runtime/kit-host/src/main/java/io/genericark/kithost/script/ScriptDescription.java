@@ -17,6 +17,7 @@ import io.genericark.kithost.supervision.Declaration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -54,15 +55,13 @@ import java.util.stream.Stream;
  * }
  * </pre>
  *
- * Everything is optional; unknown keys are rejected with their line. Pure.
+ * A daemon also has the {@link SurroundingsKeys}. Everything is optional; unknown keys are rejected with their line. Pure.
  */
 final class ScriptDescription {
 
     private static final Set<String> KEYS = Set.of(
             "name",
             "type",
-            "stopSignal",
-            "user",
             "summary",
             "version",
             "timeouts",
@@ -78,6 +77,12 @@ final class ScriptDescription {
             "linuxOnly",
             "concurrentInspections",
             "standalonePreflight");
+
+    /** The keys that only a daemon has. */
+    static final List<String> DAEMON_KEYS = Stream.concat(
+                    Stream.of("stopSignal", "user"), SurroundingsKeys.KEYS.stream())
+            .toList();
+
     private static final Set<String> TIMEOUTS = Set.of("restore", "remove", "quickCheck", "recover", "release");
     private static final Set<String> PARAMETER =
             Set.of("type", "default", "min", "max", "values", "required", "live", "help");
@@ -113,7 +118,11 @@ final class ScriptDescription {
                             + "releaseStep is gone; in place of none, declare type = external, and in place of remove, type = managed");
         }
         try {
-            onlyKnown(config, Stream.concat(KEYS.stream(), Stream.of(moreKeys)).collect(Collectors.toSet()));
+            onlyKnown(
+                    config,
+                    Stream.of(KEYS, DAEMON_KEYS, List.of(moreKeys))
+                            .flatMap(Collection::stream)
+                            .collect(Collectors.toSet()));
             if (config.hasPath("name") && !config.getString("name").equals(name)) {
                 throw new IllegalArgumentException("the kit's name is " + config.getString("name")
                         + ", but its file is called " + name + "; rename one of them, or delete the name");
@@ -204,7 +213,7 @@ final class ScriptDescription {
      */
     static Declaration declaration(Config config, Predicate<KitAction> has) {
         ServiceType type = serviceType(config);
-        for (String key : List.of("stopSignal", "user")) {
+        for (String key : DAEMON_KEYS) {
             if (type != ServiceType.DAEMON && config.hasPath(key)) {
                 throw new IllegalArgumentException(
                         where(config) + key + " is for daemons; declare type = daemon, or delete it");
@@ -218,7 +227,8 @@ final class ScriptDescription {
         return new Declaration(
                 type,
                 stopSignal(config),
-                config.hasPath("user") ? Optional.of(String.valueOf(config.getAnyRef("user"))) : Optional.empty(),
+                Optional.of(SurroundingsKeys.text(config, "user")).filter(user -> !user.isEmpty()),
+                SurroundingsKeys.read(config),
                 Declaration.OPTIONAL.stream().filter(has).collect(Collectors.toUnmodifiableSet()));
     }
 

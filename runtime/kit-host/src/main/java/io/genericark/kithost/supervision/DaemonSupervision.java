@@ -143,7 +143,8 @@ final class DaemonSupervision extends Supervision {
         resource.crashes().wasAliveAfter(ProcessActivity.oomKills());
         long position = resource.output().position();
         try {
-            Reply reply = calls.call(action);
+            Reply ready = new DaemonSurroundings(resource, calls).before(action);
+            Reply reply = ready.isOk() ? calls.call(action) : ready;
             resource.output().keepers().closeInlet();
             if (!reply.isOk()) {
                 return reply;
@@ -315,6 +316,9 @@ final class DaemonSupervision extends Supervision {
         Reply ended = endProcesses(calls, since, timeout, hasRemove ? Asked.THE_KIT : Asked.NOBODY);
         resource.output().end();
         showByHand(calls, position);
+        if (ended.isOk()) {
+            new DaemonSurroundings(resource, calls).afterStop();
+        }
         return ended.isOk() && !removed.isOk() ? Reply.of(Outcome.BROKEN, removed.reason()) : ended;
     }
 
@@ -339,7 +343,9 @@ final class DaemonSupervision extends Supervision {
             reply = new Reply(Outcome.FAILED, "no process of it is left" + howItEnded(), "", Detail.STOPPED, false);
         } else {
             reply = hasCheck ? calls.call(KitAction.QUICK_CHECK) : Reply.of(Outcome.HEALTHY, "");
-            reply = isRegular ? withMainProcess(calls, reply) : reply;
+            reply = isRegular
+                    ? new DaemonSurroundings(resource, calls).withinMemory(withMainProcess(calls, reply))
+                    : reply;
         }
         if (isRegular) {
             resource.setVanished(!runs);

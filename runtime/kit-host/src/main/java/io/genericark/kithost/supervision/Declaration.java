@@ -3,10 +3,15 @@ package io.genericark.kithost.supervision;
 import io.genericark.api.DaemonKit;
 import io.genericark.api.DaemonKit.StopSignal;
 import io.genericark.api.KitContext;
+import io.genericark.api.ParameterSpec;
 import io.genericark.api.RecoveryKit;
+import io.genericark.api.Surroundings;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.ServiceType;
+import io.genericark.kithost.child.Placeholders;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,7 +22,12 @@ import java.util.stream.Collectors;
  * @param user as whom its programs run
  * @param actions those of {@link #OPTIONAL} that it has itself
  */
-public record Declaration(ServiceType type, StopSignal stopSignal, Optional<String> user, Set<KitAction> actions) {
+public record Declaration(
+        ServiceType type,
+        StopSignal stopSignal,
+        Optional<String> user,
+        Surroundings surroundings,
+        Set<KitAction> actions) {
     /** The actions that ark can do for a kit. */
     public static final Set<KitAction> OPTIONAL = Set.of(KitAction.REMOVE, KitAction.QUICK_CHECK, KitAction.RECOVER);
 
@@ -34,12 +44,40 @@ public record Declaration(ServiceType type, StopSignal stopSignal, Optional<Stri
                         ServiceType.DAEMON,
                         daemon.stopSignal(),
                         daemon.user(),
+                        daemon.surroundings(),
                         OPTIONAL.stream()
                                 .filter(action -> overrides(daemon, action))
                                 .collect(Collectors.toUnmodifiableSet()));
             default ->
-                new Declaration(ServiceType.declaredBy(kit.abilities()), StopSignal.TERM, Optional.empty(), OPTIONAL);
+                new Declaration(
+                        ServiceType.declaredBy(kit.abilities()),
+                        StopSignal.TERM,
+                        Optional.empty(),
+                        Surroundings.NONE,
+                        OPTIONAL);
         };
+    }
+
+    /**
+     * For one resource. It needs no secret and refuses no value, because a daemon must be stopped even if its parameters cannot be read.
+     *
+     * @param given the resource's parameters, without their defaults
+     */
+    public static Declaration of(RecoveryKit kit, Map<String, String> given) {
+        Declaration declared = of(kit);
+        if (declared.type != ServiceType.DAEMON) {
+            return declared;
+        }
+        Map<String, String> parameters = new HashMap<>(given);
+        for (ParameterSpec spec : kit.descriptor().parameters()) {
+            spec.defaultText().ifPresent(value -> parameters.putIfAbsent(spec.name(), value));
+        }
+        return declared.filledWith(parameters);
+    }
+
+    private Declaration filledWith(Map<String, String> parameters) {
+        return new Declaration(
+                type, stopSignal, user.map(name -> Placeholders.fill(name, parameters)), surroundings, actions);
     }
 
     private static boolean overrides(DaemonKit kit, KitAction action) {
@@ -48,6 +86,12 @@ public record Declaration(ServiceType type, StopSignal stopSignal, Optional<Stri
         } catch (NoSuchMethodException e) {
             throw new LinkageError("every kit has " + action.word(), e);
         }
+    }
+
+    /** Empty as long as it depends on the parameters of a resource. */
+    @Override
+    public Optional<String> user() {
+        return user.filter(name -> Placeholders.namesIn(name).isEmpty());
     }
 
     /** The actions that ark does in the kit's place. */

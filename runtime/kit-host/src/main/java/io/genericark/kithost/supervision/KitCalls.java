@@ -1,11 +1,14 @@
 package io.genericark.kithost.supervision;
 
 import io.genericark.api.ActionTimeouts;
+import io.genericark.api.KitException;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.calls.HostContext;
+import io.genericark.kithost.child.ChildResult;
+import io.genericark.kithost.child.ExecRequest;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -26,6 +29,9 @@ public interface KitCalls {
 
     /** Calls the kit on a thread of its own, with its own timeout and processes. A check gets a closed gate. */
     Reply callWithin(KitAction action, Duration timeout) throws InterruptedException;
+
+    /** Runs a program without the kit's user and surroundings, and kills what it leaves running. */
+    ChildResult runAsRoot(ExecRequest program) throws KitException, InterruptedException;
 
     /** Calls the check, for no longer than this or {@link #timeForCheck}. */
     default Reply checkWithin(Duration longest) throws InterruptedException {
