@@ -49,13 +49,13 @@ function refusal(ctx) {
 
 /**
  * Null when it is healthy, otherwise what is wrong.
- * @returns {{ health: 'failed' | 'stopped' | 'unanswered' | 'unknown', reason: string } | null}
+ * @returns {{ health: 'failed' | 'stopped' | 'unanswered' | 'unknown', reason: string, status?: number } | null}
  */
 function trouble(ctx) {
   if (!master(ctx)) return { health: ours(ctx).length > 0 ? 'failed' : 'stopped', reason: 'the master of HAProxy does not run' };
   try {
     const { status } = ctx.http(ctx.param('url'), { timeout: 3000 });
-    return status === 200 ? null : { health: 'failed', reason: `${ctx.param('url')} answers ${status} and not 200` };
+    return status === 200 ? null : { health: 'failed', reason: `${ctx.param('url')} answers ${status} and not 200`, status };
   } catch (e) {
     return { health: e.health ?? 'unknown', reason: e.message };
   }
@@ -65,7 +65,7 @@ function end(ctx) {
   ctx.waitUntil(() => ctx.exec(endArgv(ctx)).ok && ours(ctx).length === 0, { what: 'the end of HAProxy' });
 }
 
-export function restore(ctx) {
+function start(ctx) {
   const stranger = serving(ctx).find((process) => !isOurs(ctx, process));
   if (stranger) {
     throw new ctx.KitError('DENIED', `another HAProxy serves ${ctx.param('config')}, pid ${stranger.pid}. Next: systemctl disable --now haproxy`);
@@ -79,16 +79,26 @@ export function restore(ctx) {
   ctx.gate();
   const started = ctx.exec([ctx.param('program'), '-W', '-D', '-f', ctx.param('config'), '-p', pidFile(ctx)]);
   if (!started.ok) throw new Error(`HAProxy did not start: ${alertOf(started)}`);
+}
+
+/** Waits until nothing is wrong, or until `isFinal` accepts what is. */
+function awaitHealth(ctx, isFinal) {
   ctx.waitUntil(() => {
     const found = trouble(ctx);
-    if (found) throw new Error(found.reason);
+    if (found && !isFinal(found)) throw new Error(found.reason);
     return true;
   }, { what: `an answer of ${ctx.param('url')}` });
 }
 
+export function restore(ctx) {
+  start(ctx);
+  awaitHealth(ctx, () => false);
+}
+
 /** Restarts it, unless it works again or would not start with the present configuration. */
 export function recover(ctx) {
-  restore(ctx);
+  start(ctx);
+  awaitHealth(ctx, (found) => found.status); // after a wrong answer the next check decides, so that it delays no failover
 }
 
 export function remove(ctx) {

@@ -15,8 +15,8 @@ final class Clock {
     }
 
     long read(long trueNanos) {
-        var elapsed = trueNanos
-                - sinceTrue; // divided first here and below, because the product would overflow after 2.5 hours
+        // Divided first, here and below, because the product would overflow after 2.5 hours.
+        var elapsed = trueNanos - sinceTrue;
         return stopped
                 ? sinceLocal
                 : sinceLocal + elapsed / MILLION * rateMillionths + elapsed % MILLION * rateMillionths / MILLION;

@@ -65,7 +65,6 @@ record FileCalls(KitContext ctx) {
         if (parent == null || Files.isDirectory(target)) {
             throw new IOException(target + " is a directory");
         }
-        Files.createDirectories(parent);
         Path fresh = emptyFileNextTo(target, parent);
         try {
             try {
@@ -82,14 +81,20 @@ record FileCalls(KitContext ctx) {
 
     private static Path emptyFileNextTo(Path target, Path parent) throws IOException {
         try {
-            return Files.createTempFile(parent, ".ark-", ".new");
+            return Files.createTempFile(Files.createDirectories(parent), ".ark-", ".new");
         } catch (AccessDeniedException e) {
             throw e;
         } catch (FileSystemException e) {
-            boolean isReadOnlyOrFull =
-                    !Files.isWritable(parent) || parent.toFile().getUsableSpace() < MAX_BYTES;
-            throw isReadOnlyOrFull ? diskFault(target, e.getReason()) : e;
+            throw isReadOnlyOrFull(parent) ? diskFault(target, e.getReason()) : e;
         }
+    }
+
+    private static boolean isReadOnlyOrFull(@Nullable Path directory) {
+        if (directory == null || !Files.exists(directory)) {
+            return directory != null && isReadOnlyOrFull(directory.getParent());
+        }
+        return Files.isDirectory(directory)
+                && (!Files.isWritable(directory) || directory.toFile().getUsableSpace() < MAX_BYTES);
     }
 
     /** Unlike a wrong path or mode, this says something about the node, so it fails a check. */

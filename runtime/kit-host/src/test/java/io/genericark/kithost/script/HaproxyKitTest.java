@@ -147,6 +147,16 @@ class HaproxyKitTest extends SampleKitContract {
     }
 
     @Test
+    void recoverLeavesAWrongAnswerToTheNextCheck() throws Exception {
+        ContractContext resource = resourceWith("url", url + "of-the-backend");
+
+        kit().recover(resource);
+
+        assertThat(kit().quickCheck(resource)).isInstanceOf(Health.Failed.class).asString().contains("answers 201");
+        kit().remove(resource);
+    }
+
+    @Test
     void aDeadBackendIsNoFailureOfHaproxy() throws Exception {
         kit().restore(resource());
         backend.stop(0);
