@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <ul>
  *   <li>{@code -Dark.only=wrapper,unit}: only these kits
  *   <li>{@code -Dark.events=hang,crash}: only these events; {@code killed-node} includes the return
- *   <li>{@code -Dark.patience=1}: timeouts of 40 s instead of 4 minutes, so that a worse cell fails sooner; needs an idle machine
+ *   <li>{@code -Dark.patience=1}: timeouts of 40 s instead of 2 minutes, so that a worse cell fails sooner; needs an idle machine
  * </ul>
  */
 abstract class FlawedKits {

@@ -41,8 +41,8 @@ final class KitTrial {
 
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(40);
 
-    /** Where no timeout is expected to pass, it is so long that a slow machine is never mistaken for one. */
-    private static final Duration LONG_TIMEOUT = SHORT_TIMEOUT.multipliedBy(Integer.getInteger("ark.patience", 6));
+    /** Where no timeout is expected to pass, a slow machine must not be mistaken for one. A longer one would declare a slow start. */
+    private static final Duration LONG_TIMEOUT = SHORT_TIMEOUT.multipliedBy(Integer.getInteger("ark.patience", 3));
 
     /** A hang is noticed, and then a recover, a remove and its confirmation may each take their timeout. */
     private static final Duration LONG_WINDOW = LONG_TIMEOUT.plus(SHORT_TIMEOUT.multipliedBy(3));

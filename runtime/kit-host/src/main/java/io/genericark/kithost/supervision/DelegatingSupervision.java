@@ -122,9 +122,14 @@ final class DelegatingSupervision extends Supervision {
 
     @Override
     Reply check(KitCalls calls) {
-        return hasNoType() && calls.request().isRegularCheck()
-                ? resource.started().during(() -> calls.call(KitAction.QUICK_CHECK))
-                : calls.call(KitAction.QUICK_CHECK);
+        if (!hasNoType() || !calls.request().isRegularCheck()) {
+            return calls.call(KitAction.QUICK_CHECK);
+        }
+        Reply reply = resource.started().during(() -> calls.call(KitAction.QUICK_CHECK));
+        if (reply.isOk() && resource.started().haveEnded()) {
+            new StartCheck(calls, resource).afterProcessesEnded();
+        }
+        return reply;
     }
 
     @Override

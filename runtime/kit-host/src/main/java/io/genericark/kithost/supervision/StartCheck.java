@@ -34,13 +34,26 @@ record StartCheck(KitCalls calls, SupervisedResource resource) {
                 : reply;
     }
 
+    /** A check that has never failed may be blind, and then only the end of the processes shows a crash. */
+    void afterProcessesEnded() {
+        if (isUnproven()) {
+            warn(
+                    "says healthy, although all processes of the start have ended, and it has never noticed a stopped service");
+        }
+    }
+
     /** No move waits for the answer. Outside of a cluster, no other node takes over. */
     private boolean needsAnswer() {
         ActionRequest request = calls.request();
         return request.action() == KitAction.RESTORE
                 && request.isObserved()
                 && request.facts().ownership().cause() == Ownership.Cause.START
-                && request.facts().check().policy() == CheckFacts.Policy.AUTO
+                && isUnproven();
+    }
+
+    private boolean isUnproven() {
+        ActionRequest request = calls.request();
+        return request.facts().check().policy() == CheckFacts.Policy.AUTO
                 && Set.of(Check.UNDECLARED, Check.PROMISED).contains(Supervision.checkOf(calls))
                 && resource.whenStopped(request) == Answer.NOT_ASKED;
     }

@@ -32,6 +32,7 @@ final class StartedProcesses {
 
     private volatile Instant servedAt = Instant.MIN;
     private volatile boolean mayLag;
+    private volatile boolean haveEnded;
     private volatile Masking secrets = new Masking();
 
     StartedProcesses(ServiceProcesses processes) {
@@ -53,6 +54,7 @@ final class StartedProcesses {
     void afterStart(Masking used) {
         secrets = used;
         serving = null;
+        haveEnded = false;
         for (long pid : processes.main()) {
             output.addOf(pid);
             seen = Processes.SEEN;
@@ -65,6 +67,8 @@ final class StartedProcesses {
         List<ProcessHandle> running = running();
         Reply reply = check.get();
         if (reply.outcome().isInService()) {
+            List<ProcessHandle> before = serving;
+            haveEnded |= running.isEmpty() && before != null && !before.isEmpty();
             serving = running;
             servedAt = running.isEmpty() ? servedAt : now;
             mayLag = servedAt.isAfter(now.minus(LONGEST_LAG));
@@ -78,6 +82,11 @@ final class StartedProcesses {
             return withLastOutput(reply);
         }
         return reply;
+    }
+
+    /** Whether the check has passed with processes since the last start, and then without them. */
+    boolean haveEnded() {
+        return haveEnded;
     }
 
     /** A server that has replaced itself is newer than the last check. An older process is only an orphan, such as the job of a scheduler. */
