@@ -43,6 +43,8 @@ kit: Kit = {
     'needs': ['exec', 'processes', 'files'],
     'timeouts': {'restore': '30m', 'remove': '5m', 'quickCheck': '10s', 'recover': '30m', 'release': '0s'},
     'linuxOnly': True,
+    'standalonePreflight': True,
+    'dataDirectory': 'data-directory',
     'parameters': {
         'mode': {'values': ['shared-disk', 'replication'], 'default': 'shared-disk',
                  'help': 'without the policy replication, only shared-disk works'},

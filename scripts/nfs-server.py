@@ -337,6 +337,6 @@ def preflight(ctx: 'Context') -> List['Finding']:
     server = Ganesha(ctx)
     found = server.obstacles() or server.taken_port() + server.flaws()
     for finding in server.missing_directories():
-        finding['severity'] = 'dependent'  # as on every standby
+        finding['severity'] = 'absent'  # as on every standby
         found.append(finding)
     return found + server.enabled_units()

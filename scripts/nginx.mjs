@@ -11,6 +11,7 @@ export const kit = {
   needs: ['exec', 'processes', 'files', 'network'],
   timeouts: { restore: '30s', remove: '20s', quickCheck: '5s', recover: '30s', release: '0s' },
   linuxOnly: true,
+  standalonePreflight: true,
   parameters: {
     config: { default: '/etc/nginx/nginx.conf', help: 'absolute path of the configuration; each resource has its own' },
     'pid-file': { default: '/run/nginx.pid', help: 'what the configuration says after pid' },
@@ -178,8 +179,10 @@ export function preflight(ctx) {
   const test = nginx(ctx, '-t', '-q');
   if (test.ok) return [{ severity: 'ok', what: `nginx accepts ${config}` }];
   const why = test.stderr.split('\n').find((line) => line.includes('[emerg]')) ?? firstLine(test.stderr);
-  // ENOENT and EADDRNOTAVAIL: a disk or an address of the hierarchy may be on another node.
-  const severity = /\((2|99): /.test(why) ? 'dependent' : 'error';
+  // A disk or an address of the hierarchy may be on another node. OpenSSL reports ENOENT in its own way, and 99 is EADDRNOTAVAIL.
+  const lacksFile = /\(2: |SSL: error:(80000002|02001002):/.test(why);
+  const otherwise = why.includes('(99: ') ? 'dependent' : 'error';
+  const severity = lacksFile ? 'absent' : otherwise;
   return [{ severity, what: `nginx refuses ${config}`, why, next: `${program} -t -c ${config}` }];
 }
 

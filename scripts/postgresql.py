@@ -23,6 +23,8 @@ kit: Kit = {
     'needs': ['exec', 'processes', 'files', 'network', 'secrets'],
     'timeouts': {'restore': '30m', 'remove': '60s', 'quickCheck': '10s', 'recover': '30m', 'release': '0s'},
     'linuxOnly': True,
+    'standalonePreflight': True,
+    'dataDirectory': 'data-directory',
     'parameters': {
         'mode': {'values': ['shared-disk', 'streaming'], 'default': 'shared-disk',
                  'help': 'without the policy replication, only shared-disk works'},

@@ -22,6 +22,8 @@ export const kit = {
   synchronous: false,
   timeouts: { restore: '10m', remove: '3m', quickCheck: '10s', recover: '10m', release: '0s' },
   linuxOnly: true,
+  standalonePreflight: true,
+  dataDirectory: 'data-directory',
   parameters: {
     'data-directory': { required: true, help: 'absolute path; has redis.conf, and gets redis.log and redis.pid' },
     port: { type: 'integer', default: 6379, min: 1, max: 65535, help: 'TCP port, unless members names it' },
@@ -940,7 +942,7 @@ export function preflight(ctx) {
   }
   const [directory, config] = [ctx.param('data-directory'), file(ctx, 'redis.conf')];
   if (!ctx.exists(config)) {
-    return [{ severity: ctx.replication ? 'error' : 'dependent', what: `there is no ${config}`, next: 'create it, or mount its disk' }];
+    return [{ severity: ctx.replication ? 'error' : 'absent', what: `there is no ${config}`, next: 'create it, or mount its disk' }];
   }
   if (!asUser(ctx, ['test', '-r', config, '-a', '-w', directory]).ok) {
     return [{ severity: 'error', what: `${user(ctx)} cannot read ${config} or write next to it`, next: `chown -R ${user(ctx)} ${directory}` }];

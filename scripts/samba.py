@@ -275,6 +275,6 @@ def preflight(ctx: 'Context') -> List['Finding']:
     samba = Samba(ctx)
     found = samba.obstacles() or samba.taken_port()
     for finding in samba.missing_disk():
-        finding['severity'] = 'dependent'  # as on every standby
+        finding['severity'] = 'absent'  # as on every standby
         found.append(finding)
     return found + samba.enabled_units()

@@ -270,7 +270,7 @@ class Server(DataDirectory):
             return [{'severity': 'error', 'what': f"not in PATH: {', '.join(missing)}",
                      'next': 'install the client and server packages of MariaDB'}]
         if not replicates and not self.ctx.exists(self.config) and not self.initialised() and self.ctx.param('config-file'):
-            return [{'severity': 'dependent', 'what': f'{self.config} is missing', 'why': 'it may be on the disk of the data'}]
+            return [{'severity': 'absent', 'what': f'{self.config} is missing', 'why': 'it may be on the disk of the data'}]
         if not tried.ok:
             from ark_mariadb.option_file import explain
             return [{'severity': 'error', 'what': 'MariaDB refuses its configuration', 'why': explain(self, tried.stderr),

@@ -50,6 +50,8 @@ declare namespace ark {
     concurrentInspections?: boolean;
     /** Whether its preflight works while the children of the resource are in service on another node. */
     standalonePreflight?: boolean;
+    /** The parameter that names its data directory. The service then starts only on the data that its last owner wrote. */
+    dataDirectory?: string;
     /** How long an action may take, such as '30s'. */
     timeouts?: Partial<Record<'restore' | 'remove' | 'quickCheck' | 'recover' | 'release', string>>;
     /** Parameters of its resources, by name. */
@@ -92,7 +94,7 @@ declare namespace ark {
 
   /** What preflight and standbyCheck return lists of. */
   interface Finding {
-    severity: 'ok' | 'unknown' | 'warning' | 'error' | 'held' | 'dependent';
+    severity: 'ok' | 'unknown' | 'warning' | 'error' | 'held' | 'dependent' | 'absent';
     what: string;
     why?: string;
     next?: string;

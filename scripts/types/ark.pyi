@@ -56,6 +56,7 @@ class Kit(TypedDict, total=False):
     linuxOnly: bool
     concurrentInspections: bool
     standalonePreflight: bool
+    dataDirectory: str
     timeouts: Dict[str, Union[str, timedelta]]
     parameters: Dict[str, Parameter]
 
@@ -85,7 +86,7 @@ Step = Union[str, StepWords]
 class Finding(TypedDict):
     """What preflight and standby_check return lists of."""
 
-    severity: Literal["ok", "unknown", "warning", "error", "held", "dependent"]
+    severity: Literal["ok", "unknown", "warning", "error", "held", "dependent", "absent"]
     what: str
     why: NotRequired[str]
     next: NotRequired[str]

@@ -23,6 +23,7 @@ import io.genericark.core.replication.CopyRestart;
 import io.genericark.core.replication.Election;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.Replication;
+import io.genericark.core.resource.DataMark;
 import io.genericark.core.resource.ResourceStatus;
 import io.genericark.core.state.ClusterStore;
 import io.genericark.core.state.Fence;
@@ -84,6 +85,7 @@ final class CoreModule extends SimpleModule {
         setMixInAnnotation(Drills.class, MayBeFinished.class);
         setMixInAnnotation(Command.SetFencing.class, MayBeNull.class);
         setMixInAnnotation(Fence.class, MayBeNull.class);
+        setMixInAnnotation(DataMark.class, MayBeNull.class);
         setMixInAnnotation(UnreleasedResource.class, MayBeNull.class);
         setMixInAnnotation(Replication.class, MayBeUnknown.class);
         setMixInAnnotation(Election.class, MayBeUnknown.class);
@@ -194,6 +196,10 @@ final class CoreModule extends SimpleModule {
         @JsonSetter(nulls = Nulls.SET)
         @Nullable
         NodeId removing();
+
+        @JsonSetter(nulls = Nulls.SET)
+        @Nullable
+        NodeId acceptedOn();
 
         @JsonSetter(nulls = Nulls.SET)
         @Nullable

@@ -26,6 +26,7 @@ import io.genericark.core.replication.Replication;
 import io.genericark.core.replication.Standby;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.CheckAfterRemove;
+import io.genericark.core.resource.DataOrigin;
 import io.genericark.core.resource.FileSelection;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Probe;
@@ -143,6 +144,9 @@ public final class FormatLevels {
             new NewProperty(8, Policy.class, "checkAfterRemove", CheckAfterRemove.AUTO),
             new NewProperty(9, Policy.class, "compared", FileSelection.NONE),
             new NewProperty(11, Policy.class, "probe", Probe.NONE),
+            new NewProperty(11, Policy.class, "data", DataOrigin.LATEST),
+            new NewProperty(11, ClusterState.class, "marks", new TreeMap<>()),
+            new NewProperty(11, ClusterState.class, "secrets", new TreeMap<>()),
             new NewProperty(8, Command.Report.class, "tracking", Tracking.UNKNOWN),
             new NewProperty(8, LastOwner.class, "tracking", Tracking.UNKNOWN),
             new NewProperty(9, Tracking.class, "hasNothingToRelease", false),

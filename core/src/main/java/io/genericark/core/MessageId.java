@@ -425,6 +425,9 @@ public enum MessageId {
     CHECK_NOT_PROVEN(5217, "the check of {} is not proven"),
     KIT_HOST_DOWN(5218, "the kit-host does not work"),
     NODE_OVERLOADED(5219, "the node is overloaded"),
+    SECRET_SET(5220, "the secret {} is set on all nodes"),
+    SECRET_DELETED(5220, "the secret {} is deleted on all nodes"),
+    SECRET_NOT_TAKEN(5221, "the last change of the secret {} has not arrived"),
 
     // Preflights and rehearsals
     RESTORE_WOULD_FAIL(6101, "a restore of {} on {} would fail: {}"),

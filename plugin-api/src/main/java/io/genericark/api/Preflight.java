@@ -46,10 +46,12 @@ public interface Preflight {
          */
         HELD,
         /**
-         * It is missing, but a child of the resource may provide it, such as a directory on a shared disk. The node reports {@link #OK} if
-         * a child is not in service on this node, otherwise {@link #UNKNOWN}.
+         * It is missing, but a child of the resource may provide it, such as an address to listen on. The node reports {@link #OK} if
+         * such a resource is not in service on this node, otherwise {@link #ERROR}.
          */
-        DEPENDENT
+        DEPENDENT,
+        /** As {@link #DEPENDENT}, for a file, a directory or a device. No address provides one, so an address is no excuse. */
+        ABSENT
     }
 
     /**

@@ -109,7 +109,7 @@ class DefinitionCommandsTest {
         define();
         assertThat(ark("cluster", "export")).isEqualTo(new Ran(0, """
                 # The definition of a cluster. To bring a cluster to it: ark cluster apply FILE
-                # Secrets are here by name only. Copy these files of ark.kits.secrets-dir to the nodes yourself: mail-port (port of mail)
+                # Secrets are here by name only. Set them with ark secret set NAME: mail-port (port of mail)
                 kit push web \\
                   --to node-a,node-b
                 resource create mail --kit web.sh \\

@@ -56,6 +56,23 @@ class DiffTest extends WithWebService {
     }
 
     @Test
+    void aCopyShowsItsPlanAsksFirstAndEndsWithWhatStillDiffers() {
+        everyNodeHas(file(CONF, true, 1, 0));
+        cluster.files.put(FakeCluster.B, List.of(file(CONF, true, 2, 34)));
+
+        var plan = ark("diff web --copy --plan");
+        assertThat(plan.out()).containsPattern("node-b +/etc/web.conf +copied from node-a, mode 644, uid:gid 0:0\n");
+        assertThat(plan.code()).isEqualTo(10);
+        assertThat(ark("diff web --copy").err()).contains("pass --yes");
+        assertThat(ark("diff web").code()).isEqualTo(3);
+
+        var copied = ark("diff web --copy --yes");
+        assertThat(copied.err()).contains("node-b keeps what was replaced in /var/lib/ark/replaced/1");
+        assertThat(copied.out()).startsWith("no differences");
+        assertThat(copied.code()).isZero();
+    }
+
+    @Test
     void onlyAFileOfThePolicyChangesTheExitCode() {
         everyNodeHas(file(CONF, false, 1, 0));
         cluster.files.put(FakeCluster.B, List.of(file(CONF, false, 2, 34)));

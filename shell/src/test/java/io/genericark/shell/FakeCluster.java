@@ -376,7 +376,15 @@ public final class FakeCluster implements AdminService, AutoCloseable {
                 new AdminReply.PluginChanged(change.change().word() + " " + change.subject());
             case AdminRequest.ChangePluginWith(var change, var options) ->
                 new AdminReply.PluginChanged(change.change().word() + " " + change.subject() + " " + options);
-            case AdminRequest.PluginStep _, AdminRequest.LastFiles _ ->
+            case AdminRequest.CopyFiles copy -> {
+                files.put(copy.node(), files.getOrDefault(copy.from(), List.of()));
+                yield new AdminReply.CopiedFiles("/var/lib/ark/replaced/1", new TreeMap<>());
+            }
+            case AdminRequest.SetSecret set ->
+                new AdminReply.Submitted(submit(new Command.SetSecret(
+                        set.name(), Integer.toString(set.value().hashCode()))));
+            case AdminRequest.Secrets(NodeId node) -> silent.contains(node) ? noAnswer(node) : secrets(node);
+            case AdminRequest.BetweenNodes _, AdminRequest.LastFiles _ ->
                 throw new IllegalStateException("only nodes ask this");
             case AdminRequest.Fence(NodeId node, String _) -> {
                 silence(node);
@@ -395,6 +403,17 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.Login _ -> throw new IllegalStateException("the admin server answers it");
             case AdminRequest.Watch watch -> throw new IllegalStateException("a stream");
         };
+    }
+
+    /** Each node follows the log at once, and every cluster has begun with the secret {@code old}. */
+    private AdminReply secrets(NodeId node) {
+        var held = new TreeMap<>(Map.of("old", new AdminReply.HeldSecret(node.equals(B) ? 2 : 1, "")));
+        var versions = new TreeMap<String, String>();
+        state.secrets().forEach((name, change) -> {
+            versions.put(name, change.version());
+            held.compute(name, (_, _) -> change.isDeletion() ? null : new AdminReply.HeldSecret(change.index(), ""));
+        });
+        return new AdminReply.SecretList(1, held, versions);
     }
 
     /** Answers a check on another node: pending at the first request, and with the result at the second. */

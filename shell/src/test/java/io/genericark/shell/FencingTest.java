@@ -187,7 +187,7 @@ class FencingTest {
     void aPasswordInClearTextGetsANote() {
         assertThat(setAgent("password=secret:ipmi").err()).isEmpty();
         assertThat(setAgent("node-a/password=hunter2").err())
-                .contains("stored in clear text", "ark cluster set fencing fence:board node-a/password=secret:FILE")
+                .contains("keep in clear text", "ark cluster set fencing fence:board node-a/password=secret:NAME")
                 .doesNotContain("hunter2");
     }
 

@@ -18,9 +18,11 @@ class GrammarTest extends WithWebService {
             "cluster finish-upgrade",
             "cluster form",
             "cluster store remove",
+            "diff",
             "kit push",
             "kit unpush",
-            "plugin uninstall");
+            "plugin uninstall",
+            "secret delete");
 
     /** The commands that can stop or move a service without a question of their own. */
     private static final Set<String> ACT_AT_ONCE = Set.of("failover approve", "node maintenance");

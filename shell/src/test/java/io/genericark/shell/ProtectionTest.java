@@ -42,9 +42,9 @@ class ProtectionTest extends WithWebService {
     }
 
     @Test
-    void aProtectedServiceHasOneWordOnATerminalAndNoneInAPipe() {
+    void aProtectedServiceHasOneWordOnATerminalAndInAPipe() {
         assertThat(screen("status")).containsPattern("\nweb .* ago +protected\n  vip .* ago\n$");
-        assertThat(ark("status").out()).doesNotContain("protected");
+        assertThat(ark("status").out()).containsPattern("\nweb .* ago +protected\n  vip .* ago\n$");
         assertThat(ark("status -o json").out())
                 .contains(
                         "\"protection\":[{\"hierarchy\":\"web\",\"service\":\"web\",\"verdict\":\"PROTECTED\",\"standby\":\"node-b\",");
@@ -62,7 +62,7 @@ class ProtectionTest extends WithWebService {
         var piped = ark("status");
         assertThat(piped.out())
                 .contains("   ok\n")
-                .containsOnlyOnce("not protected")
+                .containsPattern("\nweb .* not protected\n")
                 .endsWith(note);
         assertThat(piped.code()).isZero();
         assertThat(ark("status --nagios").code()).isZero();
@@ -106,7 +106,7 @@ class ProtectionTest extends WithWebService {
         assertThat(screen("status"))
                 .endsWith(
                         "\n! web is not protected: node-b would not take over: it is drained [ARK2117]\n  Next: ark node resume node-b\n");
-        assertThat(ark("status").out()).contains("! web has no standby").doesNotContain("not protected");
+        assertThat(ark("status").out()).contains("! web has no standby").containsOnlyOnce("not protected");
         assertThat(ark("status -o json").out()).contains("\"text\":\"web has no standby");
         assertThat(ark("status").code()).isEqualTo(3);
     }
@@ -402,12 +402,14 @@ class ProtectionTest extends WithWebService {
     }
 
     @Test
-    void aPipeGetsOnlyFurtherNotesAfterTheLinesThatScriptsRead() {
+    void aPipeKeepsItsColumnsWhenTheVerdictChanges() {
         var before = ark("status").out();
 
         ark("resource unextend web node-b");
 
-        assertThat(ark("status").out()).matches(Pattern.quote(before) + "note: web is not protected: .*\n");
+        assertThat(ark("status").out())
+                .matches(Pattern.quote(before.replace(" protected\n", " not protected\n"))
+                        + "note: web is not protected: .*\n");
     }
 
     @Test

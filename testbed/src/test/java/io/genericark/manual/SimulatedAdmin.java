@@ -123,10 +123,11 @@ final class SimulatedAdmin implements NodeAccess.Transport {
             }
             case AdminRequest.Audit audit -> asked.records.audit(audit);
             case AdminRequest.ProtectionPeriods periods -> asked.protection.answer(periods);
-            case AdminRequest.Rehearse rehearse -> asked.checks.readiness().rehearse(rehearse.tags());
-            case AdminRequest.Rehearsals _ -> asked.checks.readiness().rehearsed();
-            case AdminRequest.PassedPreflights _ -> asked.checks.readiness().preflighted();
-            case AdminRequest.AcceptRehearsal accept -> asked.checks.readiness().accept(accept.tags());
+            case AdminRequest.Rehearse rehearse -> asked.checks.rehearsals().rehearse(rehearse.tags());
+            case AdminRequest.Rehearsals _ -> asked.checks.rehearsals().rehearsed();
+            case AdminRequest.PassedPreflights _ -> asked.checks.preflights().preflighted();
+            case AdminRequest.AcceptRehearsal accept ->
+                asked.checks.rehearsals().accept(accept.tags());
             case AdminRequest.InspectOn on -> inspect(asked, on.tag(), on.inspection());
             case AdminRequest.ScanFiles scan ->
                 new AdminReply.ListedFiles(new FileListing(
@@ -156,7 +157,7 @@ final class SimulatedAdmin implements NodeAccess.Transport {
     }
 
     private static AdminReply examine(SimulatedNode on) throws InterruptedException {
-        return new AdminReply.Examined(on.checks.readiness().preflight(_ -> true));
+        return new AdminReply.Examined(on.checks.preflights().preflight(_ -> true));
     }
 
     private List<AppliedCommand> applied() {
@@ -255,7 +256,7 @@ final class SimulatedAdmin implements NodeAccess.Transport {
                         found.isPresent() ? "OK" : "UNSUPPORTED",
                         "",
                         List.of(),
-                        StandbyPreflights.resolved(on.state(), tag, on.id, found.orElse(List.of())));
+                        StandbyPreflights.resolved(on.state(), tag, on.id, on.kits(), found.orElse(List.of())));
             }
             case PLAN, TRACE, SNAPSHOT -> throw unsupported(inspection);
         };

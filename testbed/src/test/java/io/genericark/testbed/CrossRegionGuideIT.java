@@ -2,10 +2,12 @@ package io.genericark.testbed;
 
 import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
+import static io.genericark.testbed.TestCluster.eventually;
 import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.awssim.AwsSim;
+import io.genericark.awssim.faults.Fault;
 import io.genericark.awssim.model.Traffic;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.PacketResult;
@@ -17,6 +19,7 @@ import io.genericark.core.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +104,7 @@ class CrossRegionGuideIT {
 
             run(machines, "## Run a drill", "## Lose a region");
             assertClientsReach(B, sites);
+            assertStaysProtectedWhileAwsIsBusy(sim, machines);
 
             // The nodes call the simulation by its address, so the page's line in /etc/hosts has no effect here.
             var lost = sites.getLast().vpc().region().name();
@@ -114,6 +119,21 @@ class CrossRegionGuideIT {
             if (routing.isDone()) {
                 throw new AssertionError("the router has failed", routing.exceptionNow());
             }
+        }
+    }
+
+    /** The doctor has each node run its preflights and rehearsals, which it would otherwise do within the hour. */
+    private void assertStaysProtectedWhileAwsIsBusy(AwsSim sim, RoutedMachines machines) throws Exception {
+        eventually()
+                .untilAsserted(
+                        () -> assertThat(machines.run(A, "ark why web").text()).contains("web is protected"));
+        for (var fault : List.<Function<Fault.Scope, Fault>>of(
+                Fault.Scope::throttle, calls -> calls.latency(Duration.ofSeconds(5)))) {
+            sites.forEach(site ->
+                    sim.faults().add(fault.apply(Fault.on(site.vpc().region().name(), Fault.ANY))));
+            var examined = machines.run(A, "ark doctor --deep").text();
+            assertThat(machines.run(A, "ark why web").text()).as(examined).contains("web is protected");
+            sim.faults().clear();
         }
     }
 

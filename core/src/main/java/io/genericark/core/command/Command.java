@@ -522,6 +522,12 @@ public sealed interface Command {
      */
     record SetPlugin(String id, long seen, PluginJar jar, PluginJar previous) implements OperatorCommand {}
 
+    /** All nodes must have the value that the submitting node offers under this version. */
+    record SetSecret(String name, String version) implements OperatorCommand {}
+
+    /** All nodes must delete this secret. */
+    record DeleteSecret(String name) implements OperatorCommand {}
+
     /** All problems that a restore of the resource on this node would have, as this incarnation has found; an empty list means none. */
     record ReportPreflight(NodeId node, long incarnation, Tag tag, List<Diagnostic> problems) implements Command {
         public ReportPreflight {
@@ -535,7 +541,7 @@ public sealed interface Command {
     record OutdateData(Tag tag, NodeId node) implements OperatorCommand {}
 
     /**
-     * An operator chooses a copy that is not current, and gives up the writes that it lacks.
+     * An operator chooses a copy that is not current, or data without the last owner's mark, and gives up the writes that it lacks.
      *
      * @param version of the copies that the operator has seen
      */
@@ -553,6 +559,10 @@ public sealed interface Command {
             copies = Collections.unmodifiableSortedMap(new TreeMap<>(copies));
         }
     }
+
+    /** The owner has left this mark in the data directory of a resource, and it is on the disk. */
+    record ReportMark(NodeId node, long incarnation, long epoch, Tag tag, String text, String mountPoint)
+            implements Command {}
 
     // ---- replication ----------------------------------------------------------------------------------------------
 

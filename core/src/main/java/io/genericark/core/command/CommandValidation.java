@@ -10,6 +10,7 @@ import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.FencingSettings;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +24,9 @@ public final class CommandValidation {
 
     /** The state keeps the reason of a stop for each resource. */
     private static final int LONGEST_REASON = 200;
+
+    /** What a reader's export has in place of a password. */
+    private static final String WITHHELD = "(withheld)";
 
     private CommandValidation() {}
 
@@ -46,11 +50,16 @@ public final class CommandValidation {
             return Optional.of(
                     Message.of("a plugin is tried on all nodes first. Next: ark plugin install FILE --all-nodes"));
         }
+        if (command instanceof Command.SetSecret) {
+            return Optional.of(Message.of("a secret needs its value. Next: ark secret set NAME"));
+        }
         if (command instanceof Command.CreateResource(Resource resource)) {
             return problem(resource);
         }
         if (command instanceof Command.SetPolicy(Tag tag, Policy policy)) {
-            return policy.problem().map(Message::dynamic);
+            return policy.problem()
+                    .map(Message::dynamic)
+                    .or(() -> unusable(List.of(policy.probe().target())));
         }
         if (command instanceof Command.SetNodeParameters(Tag tag, NodeId node, Map<String, String> parameters)) {
             return unusable(parameters.values());
@@ -104,7 +113,12 @@ public final class CommandValidation {
                 .or(() -> resource.kit().isBlank()
                         ? Optional.of(Message.of("a resource needs a kit: --kit KIT"))
                         : Optional.empty())
-                .or(() -> unusable(Stream.concat(Stream.of(resource.id(), resource.kit()), texts)
+                .or(() -> unusable(Stream.concat(
+                                Stream.of(
+                                        resource.id(),
+                                        resource.kit(),
+                                        resource.policy().probe().target()),
+                                texts)
                         .toList()))
                 .or(() -> resource.policy().problem().map(Message::dynamic));
     }
@@ -121,8 +135,13 @@ public final class CommandValidation {
                 .toList());
     }
 
-    /** Refuses a text with a null character, because programs get these texts as arguments and in their environment. */
+    /** Refuses a text that has lost its password, or has a null character, because programs get these texts as arguments and in their environment. */
     private static Optional<Message> unusable(Collection<String> texts) {
+        if (texts.stream().anyMatch(text -> text.contains(WITHHELD))) {
+            return Optional.of(Message.of(
+                    "a parameter has {} in place of its password; nothing was done. Next: give the password, or take an administrator's export",
+                    WITHHELD));
+        }
         return texts.stream().anyMatch(text -> text.indexOf('\0') >= 0)
                 ? Optional.of(Message.of(
                         "an id or a parameter contains a null character, which cannot be passed to a program"))

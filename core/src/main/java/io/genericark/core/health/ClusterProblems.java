@@ -85,8 +85,9 @@ public final class ClusterProblems {
         ReplicationProblems.of(state).forEach(this::ofResource);
         state.preflights()
                 .problems()
-                .forEach((tag, nodes) -> nodes.forEach(
-                        (node, problems) -> problems.forEach(problem -> found.add(preflight(tag, node, problem)))));
+                .forEach((tag, nodes) -> nodes.forEach((node, problems) -> problems.stream()
+                        .filter(problem -> !isReportedBy(node, tag, problem))
+                        .forEach(problem -> found.add(preflight(tag, node, problem)))));
         found.addAll(KitProblems.of(view, local.remedy()));
         DrillProblems.of(state).forEach(found::add);
         Stream.of(Limit.values()).forEach(this::limit);
@@ -167,6 +168,14 @@ public final class ClusterProblems {
         return reports.entrySet().stream()
                 .flatMap(
                         report -> report.getValue().stream().filter(which).map(each -> machine(report.getKey(), each)));
+    }
+
+    /** Whether the node has found the same lack by itself, such as that of a secret. */
+    private boolean isReportedBy(NodeId node, Tag tag, Diagnostic found) {
+        var title = Message.of(MessageId.CANNOT_BE_RESTORED, tag, found.title());
+        return Stream.ofNullable(state.nodes().get(node))
+                .flatMap(reporter -> reporter.problems().stream())
+                .anyMatch(problem -> problem.hasTitle(title));
     }
 
     private static Problem machine(NodeId node, Diagnostic found) {

@@ -20,6 +20,7 @@ import io.genericark.core.rules.candidates.FailoverQuestions;
 import io.genericark.core.rules.candidates.PlacementRetries;
 import io.genericark.core.rules.data.CopyRestarts;
 import io.genericark.core.rules.data.DataCommands;
+import io.genericark.core.rules.data.DataMarks;
 import io.genericark.core.rules.data.Elections;
 import io.genericark.core.rules.data.ReplicationCommands;
 import io.genericark.core.rules.fencing.FailedStops;
@@ -167,7 +168,9 @@ public final class ClusterMachine {
     }
 
     private static Scope narrowed(ClusterTransaction tx, Command command) {
-        if (command instanceof Command.Batch || BatchCommands.includes(command)) {
+        if (command instanceof Command.Batch
+                || command instanceof Command.ReportMark
+                || BatchCommands.includes(command)) {
             return SchedulingScope.afterReport(tx);
         }
         if (command instanceof Command.CreateResource create) {
@@ -279,6 +282,9 @@ public final class ClusterMachine {
             case Command.OutdateData c -> DataCommands.outdate(tx, c);
             case Command.AcceptData c -> DataCommands.accept(tx, c);
             case Command.ReportData c -> DataCommands.report(tx, c);
+            case Command.ReportMark c -> DataMarks.report(tx, c);
+            case Command.SetSecret c -> SecretCommands.set(tx, c);
+            case Command.DeleteSecret c -> SecretCommands.delete(tx, c);
             case Command.SetReplication c -> ReplicationCommands.set(tx, c);
             case Command.ReportPosition c -> Elections.answer(tx, c);
             case Command.ReportReplication c -> ReplicationCommands.report(tx, c);

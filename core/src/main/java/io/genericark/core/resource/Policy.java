@@ -32,7 +32,8 @@ public record Policy(
         long deepCheckMillis,
         CheckAfterRemove checkAfterRemove,
         FileSelection compared,
-        Probe probe)
+        Probe probe,
+        DataOrigin data)
         implements PolicyBuilder.With {
     /** A longer time is as good as never, and would not fit into the nanoseconds of a clock. */
     public static final long LONGEST_MILLIS = 366 * 86_400_000L;
@@ -71,7 +72,8 @@ public record Policy(
                 0,
                 CheckAfterRemove.AUTO,
                 FileSelection.NONE,
-                Probe.NONE);
+                Probe.NONE,
+                DataOrigin.LATEST);
     }
 
     /** Why an administrator may not set this policy; empty when it is valid. A stored policy may be invalid all the same. */

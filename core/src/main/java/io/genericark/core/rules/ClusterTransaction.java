@@ -19,6 +19,7 @@ import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlacementPolicies;
 import io.genericark.core.replication.Replication;
 import io.genericark.core.resource.DataCopies;
+import io.genericark.core.resource.DataMark;
 import io.genericark.core.resource.Dependency;
 import io.genericark.core.resource.DependencyGraph;
 import io.genericark.core.resource.Hierarchy;
@@ -34,6 +35,7 @@ import io.genericark.core.state.Fencing;
 import io.genericark.core.state.Reconfiguration;
 import io.genericark.core.state.Retention;
 import io.genericark.core.state.Scope;
+import io.genericark.core.state.SecretChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -72,6 +74,8 @@ public final class ClusterTransaction {
     public PersistentMap<Tag, DataCopies> data;
     public PersistentMap<Tag, Replication> replication;
     public PersistentMap<Tag, LastOwner> lastOwners;
+    public PersistentMap<Tag, DataMark> marks;
+    public PersistentMap<String, SecretChange> secrets;
     public ClusterKits kits;
     public Drills drills;
     public Preflights preflights;
@@ -130,6 +134,8 @@ public final class ClusterTransaction {
         data = PersistentMap.copyOf(before.data());
         replication = PersistentMap.copyOf(before.replication());
         lastOwners = PersistentMap.copyOf(before.lastOwners());
+        marks = PersistentMap.copyOf(before.marks());
+        secrets = PersistentMap.copyOf(before.secrets());
         kits = before.kits();
         drills = before.drills();
         preflights = before.preflights();
@@ -172,6 +178,8 @@ public final class ClusterTransaction {
                 .replication(replication)
                 .lastOwners(lastOwners)
                 .drills(drills)
+                .marks(marks)
+                .secrets(secrets)
                 .build();
     }
 

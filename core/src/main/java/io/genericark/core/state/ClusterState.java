@@ -12,6 +12,7 @@ import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlacementPolicies;
 import io.genericark.core.replication.Replication;
 import io.genericark.core.resource.DataCopies;
+import io.genericark.core.resource.DataMark;
 import io.genericark.core.resource.Dependency;
 import io.genericark.core.resource.DependencyGraph;
 import io.genericark.core.resource.Hierarchy;
@@ -52,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  * @param replication the resources that have a replication policy
  * @param lastOwners where each resource was last in service
  * @param drills those that are scheduled, run, or have ended lately
+ * @param marks of the resources that start only on the data that their last owner wrote
+ * @param secrets those that operators have set or deleted on all nodes, by name
  */
 @RecordBuilder
 public record ClusterState(
@@ -78,7 +81,9 @@ public record ClusterState(
         SortedMap<Tag, DataCopies> data,
         SortedMap<Tag, Replication> replication,
         SortedMap<Tag, LastOwner> lastOwners,
-        Drills drills)
+        Drills drills,
+        SortedMap<Tag, DataMark> marks,
+        SortedMap<String, SecretChange> secrets)
         implements ClusterStateBuilder.With {
 
     /** The state keeps this many events; older ones are in the nodes' logs. */
@@ -111,7 +116,9 @@ public record ClusterState(
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
-            Drills.NONE);
+            Drills.NONE,
+            new TreeMap<>(),
+            new TreeMap<>());
 
     public ClusterState {
         votersConfirmed = Collections.unmodifiableSortedSet(new TreeSet<>(votersConfirmed));
@@ -124,6 +131,8 @@ public record ClusterState(
         data = PersistentMap.copyOf(data);
         replication = PersistentMap.copyOf(replication);
         lastOwners = PersistentMap.copyOf(lastOwners);
+        marks = PersistentMap.copyOf(marks);
+        secrets = PersistentMap.copyOf(secrets);
     }
 
     /** Whether the cluster follows this rule yet. */
@@ -177,6 +186,7 @@ public record ClusterState(
                 .replication(other.replication)
                 .lastOwners(other.lastOwners)
                 .drills(other.drills)
+                .marks(other.marks)
                 .build());
     }
 

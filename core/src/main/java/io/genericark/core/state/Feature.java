@@ -141,6 +141,8 @@ public enum Feature {
     ORDERLY_QUORUM_END(11),
     /** A service that fails on its last node returns without a pause to the nodes where it failed long ago. */
     OLD_FAILURES_HEAL(11),
+    /** The state has the mark that the last owner of a resource has left in its data directory. */
+    DATA_MARKS(11),
     ;
 
     /** The newest format level that this version knows. A cluster below it has not finished its upgrade. */

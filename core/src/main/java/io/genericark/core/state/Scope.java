@@ -46,6 +46,7 @@ public final class Scope {
         tags.addAll(changed(before.data(), after.data()));
         tags.addAll(changed(before.replication(), after.replication()));
         tags.addAll(changed(before.lastOwners(), after.lastOwners()));
+        tags.addAll(changed(before.marks(), after.marks()));
         return new Scope(tags);
     }
 

@@ -226,6 +226,38 @@ public sealed interface AdminReply {
 
     record ListedFiles(FileListing listing) implements AdminReply {}
 
+    /**
+     * @param content in Base64; empty at the end of the file
+     * @param linkTarget empty unless the path is a symbolic link, which is not followed
+     */
+    record FilePart(String content, String linkTarget) implements AdminReply {}
+
+    /**
+     * @param keptIn the directory that has what was replaced; empty if nothing was
+     * @param failures why a file was not copied, by its path
+     */
+    record CopiedFiles(String keptIn, SortedMap<String, String> failures) implements AdminReply {}
+
+    /**
+     * @param keyDigest the digests of two nodes can be compared only if this is the same, which it is not while the cluster key is replaced
+     * @param versions of the last change of each secret that the node has followed
+     */
+    record SecretList(long keyDigest, SortedMap<String, HeldSecret> secrets, SortedMap<String, String> versions)
+            implements AdminReply {}
+
+    /**
+     * @param digest of its name and value, keyed with the cluster key, so that nobody else can test a guess; 0 if it is unusable
+     * @param problem why it is unusable; otherwise empty
+     */
+    record HeldSecret(long digest, String problem) {}
+
+    record SecretValue(String value) implements AdminReply {
+        @Override
+        public String toString() {
+            return "SecretValue";
+        }
+    }
+
     /** The check is still running: repeat the request. */
     record Pending() implements AdminReply {}
 

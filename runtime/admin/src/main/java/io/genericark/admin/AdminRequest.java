@@ -7,6 +7,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.history.OperationId;
 import io.genericark.core.kit.PluginJar;
 import io.genericark.core.kit.PushedFile;
+import io.genericark.diff.FileCopy;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -163,6 +164,33 @@ public sealed interface AdminRequest {
      */
     record LastFiles(NodeId node, Tag tag, long known) implements ToNode {}
 
+    /** What only nodes ask each other. Answered at once, and not accepted from clients. */
+    sealed interface BetweenNodes extends ToNode {}
+
+    /** Make the compared files of a resource on a node equal to those on another; asked in the same way as {@link InspectOn}. */
+    record CopyFiles(NodeId node, String id, Tag tag, NodeId from, List<FileCopy> files) implements ToNode {
+        public CopyFiles {
+            files = List.copyOf(files);
+        }
+    }
+
+    /** A part of a file that the node has last listed for this resource. */
+    record ReadFile(NodeId node, Tag tag, String path, long offset) implements BetweenNodes {}
+
+    /** Write a secret on this node, and have all others follow; answered like {@link Submit}. */
+    record SetSecret(String name, String value) implements AdminRequest {
+        @Override
+        public String toString() {
+            return "SetSecret[" + name + "]";
+        }
+    }
+
+    /** The secrets that a node has, without their values. */
+    record Secrets(NodeId node) implements ToNode {}
+
+    /** The value of a secret, if the node has this version. */
+    record ReadSecret(NodeId node, String name, String version) implements BetweenNodes {}
+
     /** The kits that can be used on this node. */
     record Kits() implements AdminRequest {}
 
@@ -297,8 +325,8 @@ public sealed interface AdminRequest {
         public static final PluginOptions NONE = new PluginOptions(false, Collections.emptySortedSet(), false);
     }
 
-    /** What nodes ask each other while a plugin is changed on all of them. Answered at once, and not accepted from clients. */
-    sealed interface PluginStep extends ToNode {}
+    /** What nodes ask each other while a plugin is changed on all of them. */
+    sealed interface PluginStep extends BetweenNodes {}
 
     /** A part of a jar that the node has. */
     record ReadJar(NodeId node, PluginJar jar, long offset) implements PluginStep {}

@@ -43,7 +43,8 @@ final class ConnectedUser {
             return answer(login);
         }
         if (Permission.READ.covers(request)) {
-            return node.service().answer(request, account); // it is not recorded, so the person is not looked up
+            var reply = node.service().answer(request, account); // it is not recorded, so the person is not looked up
+            return permission == Permission.CHANGE ? reply : WithheldPasswords.of(reply);
         }
         if (permission.covers(request) || isForKitInUse(request)) {
             return node.service().answer(request, requester());

@@ -110,7 +110,10 @@ public enum Permission {
             case AdminRequest.InstallKit _ -> CHANGE;
             case AdminRequest.ChangePlugin _ -> CHANGE;
             case AdminRequest.ChangePluginWith _ -> CHANGE;
-            case AdminRequest.PluginStep _ -> CHANGE;
+            case AdminRequest.BetweenNodes _ -> CHANGE;
+            case AdminRequest.CopyFiles _ -> CHANGE;
+            case AdminRequest.SetSecret _ -> CHANGE;
+            case AdminRequest.Secrets _ -> CHANGE;
             case AdminRequest.Fence _ -> CHANGE;
             case AdminRequest.FormCluster _ -> CHANGE;
             case AdminRequest.PlanRecovery _ -> CHANGE;
@@ -171,6 +174,8 @@ public enum Permission {
             case Command.PushKit _ -> CHANGE;
             case Command.UnpushKit _ -> CHANGE;
             case Command.SetPlugin _ -> CHANGE;
+            case Command.SetSecret _ -> CHANGE;
+            case Command.DeleteSecret _ -> CHANGE;
         };
     }
 

@@ -95,6 +95,8 @@ public final class CommandDescription {
             case Command.UnpushKit c -> "stop distributing kit " + c.name();
             case Command.SetPlugin c ->
                 (c.jar().exists() ? "install " + c.jar().file() : "uninstall plugin " + c.id()) + " on all nodes";
+            case Command.SetSecret c -> "set the secret " + c.name();
+            case Command.DeleteSecret c -> "delete the secret " + c.name();
             case Command.OutdateData c -> "let " + c.node() + " write " + c.tag() + " without its other copies";
             case Command.AcceptData c -> "use the copy of " + c.tag() + " on " + c.node();
             case Command.SetReplication c -> "set the replication policy of " + c.tag();

@@ -9,6 +9,7 @@ import io.genericark.core.Severity;
 import io.genericark.kitclient.secrets.Masking;
 import io.genericark.kitclient.secrets.SecretParameters;
 import io.genericark.messages.Language;
+import io.genericark.text.Passwords;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +76,7 @@ public record Destination(
     /** The destination's address for display, without what may be secret in it: of a webhook's URL, only the host. */
     public String address() {
         var text = String.join(" ", texts(type.address()));
-        if (type != DestinationType.WEBHOOK || SecretParameters.secretIn(text).isPresent()) {
+        if (type != DestinationType.WEBHOOK || Passwords.secretIn(text).isPresent()) {
             return text;
         }
         try {

@@ -11,8 +11,8 @@ import com.typesafe.config.ConfigValueType;
 import io.genericark.config.FurtherFile;
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
-import io.genericark.kitclient.secrets.SecretParameters;
 import io.genericark.messages.Language;
+import io.genericark.text.Passwords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -254,7 +254,7 @@ final class DestinationReader {
                     Message.of("{} is empty", key),
                     Message.of("this is no value"),
                     Message.of("set it, or delete the line"));
-        } else if (SECRET.contains(key) && SecretParameters.secretIn(text).isEmpty()) {
+        } else if (SECRET.contains(key) && Passwords.secretIn(text).isEmpty()) {
             file.error(
                     value.origin(),
                     Message.of("{} is not the name of a secret", key),

@@ -323,6 +323,7 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
                 Optional.empty(),
                 false,
                 ServiceFacts.NONE,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

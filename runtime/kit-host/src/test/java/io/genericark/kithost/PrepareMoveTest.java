@@ -121,7 +121,8 @@ class PrepareMoveTest {
                 Optional.empty(),
                 false,
                 ServiceFacts.NONE,
-                List.of());
+                List.of(),
+                Optional.empty());
         return host.run(kit, KitAction.PREPARE_MOVE, kit, id, facts);
     }
 }

@@ -208,7 +208,8 @@ class ReplicatedScriptsTest {
                 Optional.empty(),
                 false,
                 ServiceFacts.NONE,
-                List.of());
+                List.of(),
+                Optional.empty());
         assertThat(run(kit, KitAction.RESTORE, stopped).reason()).contains("<||1798000000456|start>");
         assertThat(run(kit, KitAction.RESTORE, new ClusterFacts(failedOver, Optional.of(known), Optional.empty()))
                         .reason())

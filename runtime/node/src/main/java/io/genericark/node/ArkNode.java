@@ -1,5 +1,6 @@
 package io.genericark.node;
 
+import io.genericark.admin.AdminRequest;
 import io.genericark.admin.NodeReport;
 import io.genericark.admin.ProtectionCache;
 import io.genericark.core.Message;
@@ -39,6 +40,7 @@ import io.genericark.node.monitoring.MonitoringWiring;
 import io.genericark.node.monitoring.ProtectionWatch;
 import io.genericark.node.network.NetworkWiring;
 import io.genericark.node.replica.Replicas;
+import io.genericark.node.secrets.SecretsWiring;
 import io.genericark.timing.DelayHistory;
 import io.genericark.timing.DelayMeter;
 import java.io.IOException;
@@ -142,11 +144,18 @@ public final class ArkNode implements AutoCloseable {
         membership.watch(loop::view);
         LoopWiring.start(node, loop);
         Replicas.open(node, execution.kitHosts(), loop::view);
-        var checks = ChecksWiring.open(node, execution.kitHosts(), gate, () -> membership.tryStore(loop::view));
-        DrillRunner.open(node, loop::view, execution.executor(), membership.store(), checks.readiness());
-        var files = DiffWiring.open(node, execution.kitHosts(), AdminWiring.otherNodes(node));
+        var peers = AdminWiring.otherNodes(node);
+        var secrets = new SecretsWiring(node, incarnations::newest, peers).open();
+        var checks = ChecksWiring.open(
+                node,
+                execution.kitHosts(),
+                gate,
+                () -> membership.tryStore(loop::view),
+                id -> id.equals(node.self()) ? secrets.list() : peers.apply(new AdminRequest.Secrets(id)));
+        DrillRunner.open(node, loop::view, execution.executor(), membership.store(), checks.rehearsals());
+        var files = DiffWiring.open(node, execution.kitHosts(), checks.scheduler(), peers);
         monitoring.open();
-        new AdminWiring(node, membership, kits, checks, files, monitoring).open(history, delays);
+        new AdminWiring(node, membership, kits, checks, files, secrets, monitoring).open(history, delays);
         LOG.info(
                 "{} of cluster {} started, incarnation {}",
                 node.self(),

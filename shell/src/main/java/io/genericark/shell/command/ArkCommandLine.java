@@ -16,6 +16,7 @@ import io.genericark.shell.command.history.HistoryCommand;
 import io.genericark.shell.command.history.LogsCommand;
 import io.genericark.shell.command.kit.KitCommand;
 import io.genericark.shell.command.kit.PluginCommand;
+import io.genericark.shell.command.kit.SecretCommand;
 import io.genericark.shell.command.node.NodeCommand;
 import io.genericark.shell.command.resource.DataCommand;
 import io.genericark.shell.command.resource.FailoverCommand;
@@ -72,6 +73,7 @@ public final class ArkCommandLine {
             AlertCommand.class,
             KitCommand.class,
             PluginCommand.class,
+            SecretCommand.class,
             ClusterCommand.class,
             ImportCommand.class,
             VipCommand.class,

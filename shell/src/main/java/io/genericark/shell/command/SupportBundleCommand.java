@@ -14,7 +14,6 @@ import io.genericark.process.Platform;
 import io.genericark.shell.command.cluster.ClusterExportCommand;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.NodeConfigFile;
-import io.genericark.shell.command.common.PasswordHints;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.UserFile;
 import io.genericark.shell.definition.Definition;
@@ -28,6 +27,7 @@ import io.genericark.shell.support.Bundle;
 import io.genericark.shell.support.MachineFacts;
 import io.genericark.shell.support.Redaction;
 import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.text.Passwords;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -102,7 +102,7 @@ final class SupportBundleCommand extends Subcommand implements Callable<Integer>
     @Override
     public Integer call() throws InterruptedException {
         var target = file == null ? Path.of("ark-support-" + now() + ".zip") : file;
-        var redaction = new Redaction(PasswordHints::isPassword);
+        var redaction = new Redaction(Passwords::isPassword);
         var snapshot = snapshotIfReachable();
         snapshot.ifPresent(seen -> redaction.addAllIn(Codec.mapper().valueToTree(seen.state())));
         var written = write(target, redaction, snapshot);

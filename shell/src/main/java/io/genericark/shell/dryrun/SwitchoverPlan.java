@@ -3,9 +3,11 @@ package io.genericark.shell.dryrun;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import io.genericark.admin.WithheldPasswords;
 import io.genericark.core.Message;
 import io.genericark.core.command.Command.Switchover;
 import io.genericark.core.kit.KitOverride;
+import io.genericark.core.resource.DataOrigin;
 import io.genericark.core.resource.Probe;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
@@ -13,6 +15,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -25,8 +28,8 @@ import java.util.stream.Stream;
 public record SwitchoverPlan(String id, List<Step> steps) {
     private static final int DIGEST_BYTES = 4;
 
-    /** A plan stays valid during the upgrade from the last release, whose nodes know no probes. */
-    private static final String NO_PROBE = ", probe=" + Probe.NONE;
+    /** A plan stays valid during the upgrade from the last release, whose nodes do not know these policies. */
+    private static final String NEW_DEFAULTS = ", probe=" + Probe.NONE + ", data=" + DataOrigin.LATEST;
 
     public SwitchoverPlan {
         steps = List.copyOf(steps);
@@ -37,7 +40,9 @@ public record SwitchoverPlan(String id, List<Step> steps) {
             return new SwitchoverPlan("", steps);
         }
         var definitions = Hierarchies.of(state, command.tag()).members().stream()
-                .map(tag -> String.valueOf(state.resources().get(tag)).replace(NO_PROBE, ""))
+                .map(tag -> WithheldPasswords.of(
+                        Objects.requireNonNull(state.resources().get(tag)))) // the same for each role
+                .map(resource -> resource.toString().replace(NEW_DEFAULTS, ""))
                 .toList();
         var digested = steps.stream().map(SwitchoverPlan::inFixedWords).toList();
         return new SwitchoverPlan(

@@ -36,7 +36,7 @@ public final class FindingsText {
     private static Tone tone(Finding finding) {
         return switch (finding.severity()) {
             case OK -> Tone.GOOD;
-            case WARNING, UNKNOWN, HELD, DEPENDENT -> Tone.WARNING;
+            case WARNING, UNKNOWN, HELD, DEPENDENT, ABSENT -> Tone.WARNING;
             case ERROR -> Tone.BAD;
         };
     }

@@ -201,14 +201,14 @@ public final class StatusText {
         return table.text(page);
     }
 
-    /** The verdicts that the table shows, by the top resource of each service. A pipe keeps the columns that scripts know. */
+    /** The verdicts that the table shows, by the top resource of each service. */
     private Map<String, ProtectionRow.Verdict> verdicts() {
         // their rows say "unprotected" already
         var leftRunning = status.hierarchies().stream()
                 .filter(row -> row.phase().equals(Phase.UNPROTECTED.name()))
                 .map(HierarchyRow::name)
                 .collect(Collectors.toSet());
-        return page.isTerminal() && status.quorum().isReached()
+        return status.quorum().isReached()
                 ? status.protection().stream()
                         .filter(row -> !leftRunning.contains(row.hierarchy()))
                         .collect(Collectors.toMap(ProtectionRow::service, ProtectionRow::verdict))

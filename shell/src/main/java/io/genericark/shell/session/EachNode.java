@@ -28,6 +28,16 @@ public record EachNode<T>(SortedMap<NodeId, T> answers, SortedMap<NodeId, Comman
         return new EachNode<>(Collections.unmodifiableSortedMap(answers), Collections.unmodifiableSortedMap(missing));
     }
 
+    /** These answers, unless the user may not ask this question. */
+    public EachNode<T> permitted() {
+        for (var failure : missing.values()) {
+            if (failure.exit() == Exit.NOT_PERMITTED) {
+                throw failure;
+            }
+        }
+        return this;
+    }
+
     /** Asks all nodes at once, and returns the answers that arrive within this time. */
     static <T> Map<NodeId, T> askWithin(Duration longest, Collection<NodeId> nodes, Function<NodeId, T> question)
             throws InterruptedException {

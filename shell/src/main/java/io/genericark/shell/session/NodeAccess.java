@@ -319,6 +319,10 @@ public final class NodeAccess {
         return ask(install, AdminReply.Submitted.class);
     }
 
+    public AdminReply.Submitted setSecret(AdminRequest.SetSecret request) {
+        return ask(request, AdminReply.Submitted.class);
+    }
+
     /** Asks which edited files a push would replace. */
     public AdminReply.KitEdited review(AdminRequest.ReviewPush review) {
         return ask(review, AdminReply.KitEdited.class);

@@ -1,7 +1,7 @@
 package io.genericark.shell.support;
 
 import io.genericark.kitclient.secrets.Masking;
-import io.genericark.kitclient.secrets.SecretParameters;
+import io.genericark.text.Passwords;
 import io.genericark.text.Printable;
 import java.util.HashMap;
 import java.util.Locale;
@@ -246,7 +246,7 @@ public final class Redaction {
     }
 
     private static boolean isReference(String text) {
-        return SecretParameters.secretIn(text).isPresent();
+        return Passwords.secretIn(text).isPresent();
     }
 
     private static String unquoted(String value) {

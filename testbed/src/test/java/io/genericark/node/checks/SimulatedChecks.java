@@ -14,6 +14,7 @@ import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.rehearsal.RehearsalLog;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -39,31 +40,37 @@ public final class SimulatedChecks implements CheckPort {
     }
 
     private final Host host;
-    private final ReadinessScheduler readiness;
+    private final CheckScheduler scheduler;
+    private final PreflightMonitor preflights;
+    private final RehearsalMonitor rehearsals;
     private final SwitchoverTimer timer;
 
     public SimulatedChecks(NodeId self, Host host) {
         this.host = host;
-        var schedule = new ReadinessScheduler.Schedule(
-                PREFLIGHT_INTERVAL,
-                Optional.empty(),
-                () -> host.wallMillis() * 1_000_000,
-                () -> Instant.ofEpochMilli(host.wallMillis()).atZone(ZoneOffset.UTC));
-        readiness = new ReadinessScheduler(
-                new ReadinessChecks(self, this, Optional::empty), schedule, RehearsalLog.EMPTY, _ -> {}, Runnable::run);
+        InstantSource clock = () -> Instant.ofEpochMilli(host.wallMillis());
+        scheduler = new CheckScheduler(() -> host.wallMillis() * 1_000_000, Runnable::run);
+        var checks = new ReadinessChecks(self, this, Optional::empty);
+        preflights = new PreflightMonitor(checks, PREFLIGHT_INTERVAL, clock, scheduler);
+        var schedule = new RehearsalMonitor.Schedule(
+                CheckScheduler.AGAIN, Optional.empty(), () -> clock.instant().atZone(ZoneOffset.UTC));
+        rehearsals = new RehearsalMonitor(checks, preflights, schedule, RehearsalLog.EMPTY, _ -> {}, scheduler);
         timer = new SwitchoverTimer(self, this, () -> Instant.ofEpochMilli(host.wallMillis()));
     }
 
-    public ReadinessScheduler readiness() {
-        return readiness;
+    public PreflightMonitor preflights() {
+        return preflights;
+    }
+
+    public RehearsalMonitor rehearsals() {
+        return rehearsals;
     }
 
     public List<Diagnostic> problems() {
-        return readiness.problems();
+        return rehearsals.problems();
     }
 
     public void tick() {
-        readiness.tick();
+        scheduler.tick();
         timer.tick();
     }
 

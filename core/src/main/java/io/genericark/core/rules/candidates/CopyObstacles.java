@@ -5,6 +5,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterState;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,13 @@ public final class CopyObstacles {
                     : state.dataOf(tag).obstacle(tag, node);
             if (obstacle != null) {
                 return obstacle;
+            }
+            var mark = state.marks().get(tag);
+            var chosen = mark == null ? null : mark.acceptedOn();
+            if (chosen != null
+                    && !chosen.equals(node)
+                    && Objects.requireNonNull(state.resources().get(tag)).wanted()) {
+                return Message.of("an operator has chosen the data of {} on {}", tag, chosen);
             }
         }
         return null;

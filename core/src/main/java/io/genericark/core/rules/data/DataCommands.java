@@ -78,6 +78,11 @@ public final class DataCommands {
             throw RejectedException.because("{} is not extended to {}", c.tag(), c.node());
         }
         if (known.copies().isEmpty() || known.isCurrentOn(c.node())) {
+            var mark = tx.marks.get(c.tag());
+            if (mark != null) {
+                DataMarks.accept(tx, c, mark);
+                return;
+            }
             throw RejectedException.stale("its data does not keep {} off {}", c.tag(), c.node());
         }
         if (known.version() != c.version()) {

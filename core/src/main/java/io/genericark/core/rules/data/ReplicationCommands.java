@@ -64,6 +64,7 @@ public final class ReplicationCommands {
             }
         }
         tx.replication(c.tag(), after);
+        DataMarks.forgetIfUnused(tx, c.tag());
         tx.info(c.tag(), MessageId.REPLICATION_POLICY_SET, c.tag());
     }
 

@@ -16,6 +16,7 @@ import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Preconditions;
 import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.rules.candidates.SystemAffinity;
+import io.genericark.core.rules.data.DataMarks;
 import io.genericark.core.rules.scheduler.AutomaticSwitchback;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
@@ -90,6 +91,7 @@ public final class ResourceCommands {
         var resource = Preconditions.knownResource(tx, c.tag());
         checkRelease(c.tag(), c.policy());
         tx.resource(resource.withPolicy(c.policy()));
+        DataMarks.forgetIfUnused(tx, c.tag());
         tx.info(c.tag(), MessageId.POLICY_SET, c.tag());
         if (resource.policy().switchback() != c.policy().switchback()
                 || resource.policy().kitMismatch() != c.policy().kitMismatch()) {
@@ -154,6 +156,7 @@ public final class ResourceCommands {
         RemovedStandbys.forget(tx, c.tag());
         tx.replication = tx.replication.without(c.tag());
         tx.lastOwners = tx.lastOwners.without(c.tag());
+        tx.marks = tx.marks.without(c.tag());
         tx.info(c.tag(), MessageId.RESOURCE_DELETED, c.tag());
     }
 

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param isUntouched whether the owner gets the resource back as it has left it
  * @param service what the definition of its service says about the resource
  * @param ownAddresses the IP addresses at which the other nodes reach this one
+ * @param mark empty if the resource may start on any data
  */
 public record ClusterFacts(
         Ownership ownership,
@@ -38,7 +39,8 @@ public record ClusterFacts(
         Optional<Duration> patience,
         boolean isUntouched,
         ServiceFacts service,
-        List<String> ownAddresses) {
+        List<String> ownAddresses,
+        Optional<MarkFacts> mark) {
     public static final ClusterFacts NONE = new ClusterFacts(Ownership.UNKNOWN, Optional.empty(), Optional.empty());
 
     /** Creates the facts of a cluster in which no move is prepared and no node is lost, with the default policy. */
@@ -57,7 +59,8 @@ public record ClusterFacts(
                 Optional.empty(),
                 false,
                 ServiceFacts.NONE,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** The facts for a check that asks whether the resource runs at all. A service that fails its probe may still run. */
@@ -75,6 +78,7 @@ public record ClusterFacts(
                 patience,
                 isUntouched,
                 service,
-                ownAddresses);
+                ownAddresses,
+                mark);
     }
 }

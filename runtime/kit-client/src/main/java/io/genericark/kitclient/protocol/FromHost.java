@@ -91,7 +91,7 @@ public sealed interface FromHost {
      * @param durationMillis how long it ran
      * @param plan the result of PLAN
      * @param traces the result of TRACE
-     * @param findings the result of PREFLIGHT, DEEP_PREFLIGHT, STANDBY_CHECK and FENCE_CHECK
+     * @param findings the result of PREFLIGHT, DEEP_PREFLIGHT, REQUIREMENTS, STANDBY_CHECK and FENCE_CHECK
      * @param copies the result of DATA_CHECK
      * @param snapshot the result of SNAPSHOT; otherwise empty
      * @param leftovers processes that a successful REMOVE left running and that were then killed
@@ -100,6 +100,7 @@ public sealed interface FromHost {
      * @param verdict the result of NODE_CHECK
      * @param files the result of COMPARED_FILES
      * @param observation for RESTORE, RECOVER, QUICK_CHECK and REMOVE, unless the kit was not called
+     * @param mark after a start or a passed check of a resource with a data directory
      */
     record Finished(
             long actionId,
@@ -117,7 +118,8 @@ public sealed interface FromHost {
             Optional<Replicable.Status> primary,
             Optional<NodeCheck.Verdict> verdict,
             List<String> files,
-            Optional<Observation> observation)
+            Optional<Observation> observation,
+            Optional<WrittenMark> mark)
             implements FromHost {
         /** The result of an action that is about neither replication nor the health of the node. */
         public Finished(
@@ -148,6 +150,7 @@ public sealed interface FromHost {
                     Optional.empty(),
                     Optional.empty(),
                     List.of(),
+                    Optional.empty(),
                     Optional.empty());
         }
 

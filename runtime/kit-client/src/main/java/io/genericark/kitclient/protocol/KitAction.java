@@ -54,6 +54,14 @@ public enum KitAction {
             Cancelled.BY_START_OR_STOP,
             Script.NONE,
             "thorough preflight check for a rehearsal"),
+    /** The kit-host does this itself, from what the kit declares. */
+    REQUIREMENTS(
+            "requirements",
+            null,
+            Effect.READS,
+            Cancelled.BY_START_OR_STOP,
+            Script.NONE,
+            "whether a node has the declared user and data"),
     DEEP_CHECK(
             "deepCheck",
             Ability.DEEP_CHECK,

@@ -1,5 +1,6 @@
 package io.genericark.kitclient.secrets;
 
+import io.genericark.text.Passwords;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -21,6 +22,7 @@ public final class Masking {
 
     private final List<String> secrets = new CopyOnWriteArrayList<>();
     private final List<String> unknownToKit = new CopyOnWriteArrayList<>();
+    private final List<String> passwords = new CopyOnWriteArrayList<>();
 
     private volatile Consumer<String> watcher = _ -> {};
 
@@ -28,6 +30,7 @@ public final class Masking {
     public void watch(Consumer<String> next) {
         watcher = next;
         secrets.forEach(next);
+        passwords.forEach(next);
     }
 
     private void note(List<String> kind, String secret) {
@@ -44,6 +47,13 @@ public final class Masking {
     /** Masks this text from now on, but not in answers to the kit, which knows it as a parameter. */
     void addKnownToKit(String secret) {
         note(secrets, secret);
+    }
+
+    /** Masks the passwords that a parameter has in clear text, but only in what people read. Very short ones occur in too many texts. */
+    public void addPasswordsIn(String parameter, String value) {
+        Passwords.in(parameter, value).stream()
+                .filter(password -> password.length() >= SHORTEST_LINE)
+                .forEach(password -> note(passwords, password));
     }
 
     /** The secret as it is, line by line, and as JSON, URLs and a shell's {@code set -x} write it. */
@@ -75,7 +85,12 @@ public final class Masking {
 
     /** Masks all secrets, the longest first, because one may be part of another. */
     public String apply(String text) {
-        return masked(text, secrets);
+        return masked(text, Stream.concat(secrets.stream(), passwords.stream()).toList());
+    }
+
+    /** For a path that ark goes on to use. It may well contain a weak password, such as {@code postgres}. */
+    public String applyToPath(String path) {
+        return masked(path, secrets);
     }
 
     private static String masked(String text, List<String> secrets) {

@@ -1,20 +1,17 @@
 package io.genericark.kitclient.secrets;
 
 import io.genericark.api.KitException;
+import io.genericark.text.Passwords;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * The parameters of a resource with the value {@code secret:NAME}. The kit gets the text of that secret from its node; everywhere
  * else only the name is visible. If no valid name follows {@code secret:}, the value is an ordinary text.
  */
 public final class SecretParameters {
-    private static final Pattern REFERENCE = Pattern.compile("secret:(" + SecretFiles.NAME.pattern() + ")");
-
     private final Map<String, String> given;
     private final SecretFiles files;
     private final Path directory;
@@ -30,13 +27,7 @@ public final class SecretParameters {
         this.given = Map.copyOf(given);
         this.directory = directory;
         files = new SecretFiles(directory);
-        given.forEach((parameter, text) -> secretIn(text).ifPresent(name -> names.put(parameter, name)));
-    }
-
-    /** The name of the secret that a parameter's value refers to; empty for an ordinary value. */
-    public static Optional<String> secretIn(String text) {
-        var reference = REFERENCE.matcher(text);
-        return reference.matches() ? Optional.ofNullable(reference.group(1)) : Optional.empty();
+        given.forEach((parameter, text) -> Passwords.secretIn(text).ifPresent(name -> names.put(parameter, name)));
     }
 
     /** The files with the values, by parameter name. */
@@ -47,12 +38,13 @@ public final class SecretParameters {
     }
 
     /**
-     * Returns all parameters with the text of the secrets, which is masked from now on.
+     * Returns all parameters with the text of the secrets, which is masked from now on, as are the passwords in clear text.
      *
      * @throws KitException of kind DENIED, with the parameter, what is wrong with its file, and how to fix it
      */
     public Map<String, String> read(Masking masking) throws KitException {
         var values = new HashMap<>(given);
+        given.forEach(masking::addPasswordsIn);
         for (var each : names.entrySet()) {
             var value = read(each.getKey(), each.getValue());
             masking.addKnownToKit(value);

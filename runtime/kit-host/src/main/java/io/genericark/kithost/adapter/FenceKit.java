@@ -15,7 +15,7 @@ import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kithost.adapter.FenceRun.Power;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.child.Children;
-import io.genericark.text.PasswordNames;
+import io.genericark.text.Passwords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,7 +170,7 @@ final class FenceKit extends AdapterKit implements Fencing {
         FenceParameters parameters = FenceParameters.of(ctx, descriptor().name(), metaData);
         if (ctx instanceof HostContext host) {
             parameters.given().forEach((name, value) -> {
-                if (PasswordNames.isPassword(name) && !value.isEmpty()) {
+                if (Passwords.isPassword(name) && !value.isEmpty()) {
                     host.masking().add(value);
                 }
             });

@@ -359,6 +359,12 @@ final class SystemdKit extends AdapterKit
             }
             List<Preflight.Finding> findings = new ArrayList<>(List.of(new Preflight.Finding(
                     Preflight.Severity.OK, "unit " + state.id(), "systemd has loaded it; no start was tried", "")));
+            var needs = new UnitNeeds(systemctl);
+            findings.addAll(needs.of(state.id()));
+            for (String started :
+                    state.isOut() ? state.triggered() : List.<String>of()) { // not the connections of a socket
+                findings.addAll(needs.of(started));
+            }
             if (TimerHandovers.isTimer(unit)) {
                 TimerHandovers.preflight(systemctl, unit).ifPresent(findings::add);
             }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the files that define a unit in the output of {@code systemctl show}. Source: systemctl-show.c of systemd 252. Pure. */
@@ -26,6 +27,13 @@ final class UnitFiles {
                 .filter(path -> path.startsWith("/"))
                 .distinct()
                 .toList();
+    }
+
+    /** The programs and environment files without which a start fails. Those that the unit names with a pattern are left out. */
+    static List<String> required(String shown) {
+        return read(shown.lines()
+                .filter(line -> line.contains("ignore_errors=no") && !line.matches("EnvironmentFiles=.*[*?\\[].*"))
+                .collect(Collectors.joining("\n")));
     }
 
     private static Stream<String> paths(String property, String value) {

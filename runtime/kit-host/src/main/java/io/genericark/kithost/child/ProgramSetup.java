@@ -6,7 +6,7 @@ import io.genericark.api.Surroundings;
 import io.genericark.kitclient.secrets.Masking;
 import io.genericark.process.Account;
 import io.genericark.process.Platform;
-import io.genericark.text.PasswordNames;
+import io.genericark.text.Passwords;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -193,7 +193,7 @@ public final class ProgramSetup {
         }
         all.keySet().removeIf(name -> name.startsWith("ARK_"));
         all.forEach((name, value) -> {
-            if (PasswordNames.isPassword(name) && value.length() >= SHORTEST_PASSWORD) {
+            if (Passwords.isPassword(name) && value.length() >= SHORTEST_PASSWORD) {
                 masking.add(value);
             }
         });

@@ -8,7 +8,6 @@ import io.genericark.api.MovePreparation.Move;
 import io.genericark.api.MovePreparation.Side;
 import io.genericark.api.Ownership;
 import io.genericark.api.Parameters;
-import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Replicable;
 import io.genericark.api.Surroundings;
@@ -40,6 +39,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +96,7 @@ final class ActionContext implements HostContext, Keepers.Source, ProgramSetup.S
         this.resources = resources;
         this.out = out;
         replication().ifPresent(replication -> masking.add(replication.secret()));
+        request.facts().check().probe().ifPresent(probe -> masking.addPasswordsIn("probe", probe.target()));
         this.log = new ActionLog(request, masking, out);
         this.secretParameters = new SecretParameters(request.parameters(), settings.secrets());
     }
@@ -155,11 +156,9 @@ final class ActionContext implements HostContext, Keepers.Source, ProgramSetup.S
         return Optional.ofNullable(stopCause.get());
     }
 
-    /** One finding for each secret parameter whose file this node cannot read. */
-    List<Preflight.Finding> unreadableSecrets() {
-        return secretParameters.problems().values().stream()
-                .map(e -> new Preflight.Finding(Preflight.Severity.ERROR, e.what(), e.why(), e.next()))
-                .toList();
+    /** One problem for each secret parameter whose file this node cannot read. */
+    Collection<KitException> unreadableSecrets() {
+        return secretParameters.problems().values();
     }
 
     /** Reads the secrets, and checks the resource's parameters against those that this kit declares. */

@@ -11,6 +11,7 @@ import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Observation.Detail;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kitclient.protocol.WrittenMark;
 import io.genericark.kithost.calls.Accounts;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.LocalCheck;
@@ -26,6 +27,7 @@ import io.genericark.process.FileAccess;
 import io.genericark.process.Uninterruptibly;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -52,6 +54,7 @@ final class ActionRun {
     private @Nullable RecoveryKit supervised;
     private volatile List<String> leftovers = List.of();
     private volatile Optional<Observation> observation = Optional.empty();
+    private volatile Optional<WrittenMark> mark = Optional.empty();
     private volatile @Nullable Thread thread;
 
     ActionRun(
@@ -206,8 +209,20 @@ final class ActionRun {
         return refusal.isPresent() ? refusal.get() : act(kit, request.action());
     }
 
+    private KitCall.Answer examineData(RecoveryKit kit) {
+        try {
+            return KitCall.Answer.examined(
+                    new Marking(kit, context, resources).objection().stream().toList());
+        } catch (InterruptedException e) {
+            return whenThrown(e);
+        }
+    }
+
     private KitCall.Answer call(RecoveryKit kit) {
-        if (!Supervision.covers(request)) {
+        if (request.action() == KitAction.REQUIREMENTS) {
+            Optional<KitCall.Answer> lacking = prepare(kit);
+            return lacking.isPresent() ? lacking.get() : examineData(kit);
+        } else if (!Supervision.covers(request)) {
             return prepareAndAct(kit);
         }
         try {
@@ -218,12 +233,16 @@ final class ActionRun {
             supervision = chosen;
             supervised = kit;
             context.superviseBy(chosen);
-            Optional<KitCall.Answer> refusal = prepare(kit).or(this::registerForcedStop);
+            var marking = new Marking(kit, context, resources);
+            Optional<KitCall.Answer> refusal = prepare(kit);
+            refusal = refusal.isPresent() ? refusal : marking.refusal().or(this::registerForcedStop);
             var calls = new Calls(kit);
-            return answer(
-                    refusal.isPresent()
-                            ? chosen.refuse(calls, reply(refusal.get()))
-                            : new Probing(calls, context, resources.children()).after(chosen.perform(calls)));
+            if (refusal.isPresent()) {
+                return answer(chosen.refuse(calls, reply(refusal.get())));
+            }
+            Reply reply = new Probing(calls, context, resources.children()).after(chosen.perform(calls));
+            mark = marking.after(reply.outcome());
+            return answer(reply);
         } catch (Throwable e) {
             return whenThrown(e);
         }
@@ -239,10 +258,11 @@ final class ActionRun {
             if (kit instanceof LocalCheck checked && checked.isCheckLocal()) {
                 context.assumeLocalCheck();
             }
-            List<Preflight.Finding> unreadable = context.unreadableSecrets();
-            var isPreflight = request.action().ability().equals(Optional.of(Ability.PREFLIGHT));
-            if (isPreflight && !unreadable.isEmpty()) {
-                return Optional.of(KitCall.Answer.examined(unreadable));
+            boolean examines = request.action() == KitAction.REQUIREMENTS
+                    || request.action().ability().equals(Optional.of(Ability.PREFLIGHT));
+            List<Preflight.Finding> lacking = examines ? lacks(kit) : List.of();
+            if (!lacking.isEmpty()) {
+                return Optional.of(KitCall.Answer.examined(lacking));
             }
             context.readParameters(kit);
             Declaration declaration = declaration(kit);
@@ -252,6 +272,19 @@ final class ActionRun {
         } catch (Throwable e) {
             return Optional.of(beforeTheKit(whenThrown(e)));
         }
+    }
+
+    /** The secrets and the user without which no action of the kit can run. */
+    private List<Preflight.Finding> lacks(RecoveryKit kit) throws InterruptedException {
+        var problems = new ArrayList<>(context.unreadableSecrets());
+        try {
+            var _ = Accounts.toRunAs(Declaration.of(kit).user().orElse(""));
+        } catch (KitException e) {
+            problems.add(e);
+        }
+        return problems.stream()
+                .map(e -> new Preflight.Finding(Preflight.Severity.ERROR, e.what(), e.why(), e.next()))
+                .toList();
     }
 
     private KitCall.Answer act(RecoveryKit kit, KitAction action) {
@@ -447,6 +480,7 @@ final class ActionRun {
                 answer.primary(),
                 answer.verdict(),
                 answer.files(),
-                observation);
+                observation,
+                mark);
     }
 }

@@ -187,6 +187,7 @@ final class KitCall {
                 kit instanceof Preflight preflight
                         ? Answer.examined(preflight.preflight(ctx))
                         : unsupported(kit, action);
+            case REQUIREMENTS -> unsupported(kit, action);
             case DEEP_PREFLIGHT ->
                 kit instanceof Preflight preflight
                         ? Answer.examined(preflight.deepPreflight(ctx))

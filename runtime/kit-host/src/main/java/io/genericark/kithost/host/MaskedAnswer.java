@@ -27,7 +27,7 @@ final class MaskedAnswer {
                 answer.verdict()
                         .map(found -> new NodeCheck.Verdict(
                                 found.state(), Reasons.line(masking.apply(found.reason())), found.by())),
-                answer.files().stream().map(masking::apply).toList());
+                answer.files().stream().map(masking::applyToPath).toList());
     }
 
     private static DataCheck.Copy of(DataCheck.Copy copy, Masking masking) {

@@ -3,9 +3,11 @@ package io.genericark.kithost.host;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kithost.child.Children;
+import io.genericark.kithost.data.DataMarks;
 import io.genericark.kithost.supervision.Declaration;
 import io.genericark.kithost.supervision.SupervisedResource;
 import io.genericark.kithost.supervision.Supervision;
+import io.genericark.process.Boottime;
 import io.genericark.process.Threads;
 import io.genericark.release.ReleaseFiles;
 import java.io.IOException;
@@ -27,6 +29,7 @@ final class TrackedResources {
     private final Catalogue catalogue;
 
     private final Map<String, SupervisedResource> supervised = new ConcurrentHashMap<>();
+    private final DataMarks marks = new DataMarks(Boottime::nanos);
     private final Set<String> stopping = ConcurrentHashMap.newKeySet();
     private final Map<String, CompletableFuture<?>> discarding = new ConcurrentHashMap<>();
 
@@ -40,6 +43,10 @@ final class TrackedResources {
         return supervised
                 .computeIfAbsent(request.tag(), tag -> new SupervisedResource(settings, tag))
                 .supervision(declaration);
+    }
+
+    DataMarks marks() {
+        return marks;
     }
 
     Children children() {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class PrintedAnswers {
     private static final String WHY_AND_NEXT = "(?:: (?<why>.*?))??(?:\\. Next: (?<next>.*))?";
     private static final Pattern FINDING =
-            Pattern.compile("(?<severity>ok|unknown|warning|error|held|dependent): (?<what>.+?)" + WHY_AND_NEXT);
+            Pattern.compile("(?<severity>ok|unknown|warning|error|held|dependent|absent): (?<what>.+?)" + WHY_AND_NEXT);
     private static final Pattern COPY =
             Pattern.compile("(?<node>\\S+) (?<state>current|outdated|inconsistent|split-brain)" + WHY_AND_NEXT);
     private static final String WARNING = "warning: ";

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * type     = daemon
  * stopSignal = TERM
  * user     = shop
+ * dataDirectory = directory
  * summary  = "a web server"
  * version  = "1.0"
  * needs    = [exec, network]
@@ -62,6 +63,7 @@ final class ScriptDescription {
     private static final Set<String> KEYS = Set.of(
             "name",
             "type",
+            "dataDirectory",
             "summary",
             "version",
             "timeouts",
@@ -229,6 +231,7 @@ final class ScriptDescription {
                 stopSignal(config),
                 Optional.of(SurroundingsKeys.text(config, "user")).filter(user -> !user.isEmpty()),
                 SurroundingsKeys.read(config),
+                dataParameter(config),
                 Declaration.OPTIONAL.stream().filter(has).collect(Collectors.toUnmodifiableSet()));
     }
 
@@ -246,6 +249,19 @@ final class ScriptDescription {
                         + "' is unknown; use daemon if restore starts the service's processes, managed if another program"
                         + " keeps the service, or external if nothing on the node has to end");
         };
+    }
+
+    private static Optional<String> dataParameter(Config config) {
+        if (!config.hasPath("dataDirectory")) {
+            return Optional.empty();
+        }
+        String name = String.valueOf(config.getAnyRef("dataDirectory"));
+        if (!section(config, "parameters").root().containsKey(name)) {
+            throw new IllegalArgumentException(
+                    where(config) + "dataDirectory names the parameter that has the path, but '" + name
+                            + "' is no parameter of this kit; declare one, with the path as its default");
+        }
+        return Optional.of(name);
     }
 
     private static StopSignal stopSignal(Config config) {

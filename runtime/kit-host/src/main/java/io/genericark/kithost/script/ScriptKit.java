@@ -3,6 +3,7 @@ package io.genericark.kithost.script;
 import io.genericark.api.Ability;
 import io.genericark.api.ComparedFiles;
 import io.genericark.api.DataCheck;
+import io.genericark.api.DataDirectory;
 import io.genericark.api.DeepCheck;
 import io.genericark.api.Fencing;
 import io.genericark.api.Health;
@@ -11,6 +12,7 @@ import io.genericark.api.KitDescriptor;
 import io.genericark.api.KitException;
 import io.genericark.api.MovePreparation;
 import io.genericark.api.NodeCheck;
+import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Replicable;
@@ -46,6 +48,7 @@ abstract class ScriptKit
                 NodeCheck,
                 MovePreparation,
                 ComparedFiles,
+                DataDirectory,
                 LocalCheck,
                 Declaration.Source {
 
@@ -166,6 +169,11 @@ abstract class ScriptKit
     @Override
     public final Declaration declaration() {
         return declaration;
+    }
+
+    @Override
+    public final Optional<Path> dataDirectory(Parameters parameters) {
+        return declaration.dataParameter().flatMap(parameters::find).map(Path::of);
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * What a kit says about its service.
  *
  * @param user as whom its programs run
+ * @param dataParameter the parameter of a script that names its data directory
  * @param actions those of {@link #OPTIONAL} that it has itself
  */
 public record Declaration(
@@ -27,6 +28,7 @@ public record Declaration(
         StopSignal stopSignal,
         Optional<String> user,
         Surroundings surroundings,
+        Optional<String> dataParameter,
         Set<KitAction> actions) {
     /** The actions that ark can do for a kit. */
     public static final Set<KitAction> OPTIONAL = Set.of(KitAction.REMOVE, KitAction.QUICK_CHECK, KitAction.RECOVER);
@@ -45,6 +47,7 @@ public record Declaration(
                         daemon.stopSignal(),
                         daemon.user(),
                         daemon.surroundings(),
+                        Optional.empty(),
                         OPTIONAL.stream()
                                 .filter(action -> overrides(daemon, action))
                                 .collect(Collectors.toUnmodifiableSet()));
@@ -54,6 +57,7 @@ public record Declaration(
                         StopSignal.TERM,
                         Optional.empty(),
                         Surroundings.NONE,
+                        Optional.empty(),
                         OPTIONAL);
         };
     }
@@ -77,7 +81,12 @@ public record Declaration(
 
     private Declaration filledWith(Map<String, String> parameters) {
         return new Declaration(
-                type, stopSignal, user.map(name -> Placeholders.fill(name, parameters)), surroundings, actions);
+                type,
+                stopSignal,
+                user.map(name -> Placeholders.fill(name, parameters)),
+                surroundings,
+                dataParameter,
+                actions);
     }
 
     private static boolean overrides(DaemonKit kit, KitAction action) {

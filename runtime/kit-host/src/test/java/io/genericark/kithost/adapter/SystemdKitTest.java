@@ -117,6 +117,23 @@ class SystemdKitTest extends RecoveryKitContract {
                         "run `systemctl unmask hidden` on node-a"));
     }
 
+    @Test
+    void theUnitsAndTheUserThatAUnitNeedsAreKnownBeforeATakeover() throws Exception {
+        units.mask("hidden.service");
+        units.install(
+                "needy.service",
+                "[Unit]",
+                "Requires=hidden.service",
+                "[Service]",
+                "User=absent",
+                "ExecStart=/bin/sleep 9");
+
+        assertThat(((Preflight) machine.kit("systemd:needy")).preflight(resource("needy")))
+                .filteredOn(found -> found.severity() == Preflight.Severity.ERROR)
+                .extracting(Preflight.Finding::what)
+                .containsExactly("needy.service needs hidden.service", "needy.service runs as user absent");
+    }
+
     private Preflight.Finding preflight(String unit) throws Exception {
         return ((Preflight) machine.kit("systemd:" + unit))
                 .preflight(resource(unit))

@@ -154,7 +154,7 @@ abstract class FileServerContract extends SampleKitContract {
         assertThat(state).doesNotExist();
         assertThat(((Preflight) kit()).preflight(with("state-directory", state.toString())))
                 .extracting(Preflight.Finding::severity)
-                .contains(Preflight.Severity.DEPENDENT);
+                .contains(Preflight.Severity.ABSENT);
     }
 
     @Test

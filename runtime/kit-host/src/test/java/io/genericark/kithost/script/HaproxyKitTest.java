@@ -152,7 +152,10 @@ class HaproxyKitTest extends SampleKitContract {
 
         kit().recover(resource);
 
-        assertThat(kit().quickCheck(resource)).isInstanceOf(Health.Failed.class).asString().contains("answers 201");
+        assertThat(kit().quickCheck(resource))
+                .isInstanceOf(Health.Failed.class)
+                .asString()
+                .contains("answers 201");
         kit().remove(resource);
     }
 

@@ -173,7 +173,7 @@ class NginxKitTest extends SampleKitContract {
         hinderTheNextRestore();
         assertThat(preflight.preflight(resource()).toString()).contains("ERROR", "nonsense");
         Files.delete(config);
-        assertThat(preflight.preflight(resource()).toString()).contains("DEPENDENT");
+        assertThat(preflight.preflight(resource()).toString()).contains("ABSENT");
     }
 
     /** Debian starts nginx without -c, so its command line does not name the configuration. */

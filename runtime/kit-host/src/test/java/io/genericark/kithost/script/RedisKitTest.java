@@ -203,7 +203,7 @@ class RedisKitTest extends SampleKitContract {
                 .contains("ERROR", "nobody cannot read");
 
         Files.delete(data.resolve("redis.conf"));
-        assertThat(preflight.preflight(resource()).toString()).contains("DEPENDENT");
+        assertThat(preflight.preflight(resource()).toString()).contains("ABSENT");
     }
 
     private List<String> cli(String... command) {

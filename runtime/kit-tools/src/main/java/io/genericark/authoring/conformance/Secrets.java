@@ -7,7 +7,7 @@ import io.genericark.authoring.conformance.ContractTest.Broken;
 import io.genericark.authoring.conformance.ContractTest.NotTried;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
-import io.genericark.text.PasswordNames;
+import io.genericark.text.Passwords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +99,7 @@ final class Secrets {
     private static Map<String, String> inParameters(KitFixture fixture) {
         Map<String, String> secrets = new TreeMap<>();
         for (ParameterSpec spec : fixture.kit().descriptor().parameters()) {
-            if (PasswordNames.isPassword(spec.name()) && spec.type() == ParameterType.TEXT) {
+            if (Passwords.isPassword(spec.name()) && spec.type() == ParameterType.TEXT) {
                 String given = fixture.subject().parameters().getOrDefault(spec.name(), "");
                 if (given.length() >= DISTINCTIVE) {
                     secrets.put(spec.name(), given);

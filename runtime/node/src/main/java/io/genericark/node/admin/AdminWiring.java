@@ -8,10 +8,11 @@ import io.genericark.node.checks.ChecksWiring;
 import io.genericark.node.common.DrillRecord;
 import io.genericark.node.common.NodeContext;
 import io.genericark.node.common.WarmUp;
-import io.genericark.node.files.DiffMonitor;
+import io.genericark.node.files.DiffWiring;
 import io.genericark.node.kits.KitsWiring;
 import io.genericark.node.membership.MembershipWiring;
 import io.genericark.node.monitoring.MonitoringWiring;
+import io.genericark.node.secrets.NodeSecrets;
 import io.genericark.timing.DelayHistory;
 import java.io.IOException;
 import java.util.function.Function;
@@ -22,7 +23,8 @@ public record AdminWiring(
         MembershipWiring membership,
         KitsWiring kits,
         ChecksWiring checks,
-        DiffMonitor files,
+        DiffWiring.Parts files,
+        NodeSecrets secrets,
         MonitoringWiring monitoring) {
     /** Asks other nodes, for the parts of this node that are opened before the admin socket. */
     public static Function<AdminRequest.ToNode, AdminReply> otherNodes(NodeContext node) {
@@ -36,19 +38,20 @@ public record AdminWiring(
                 node.self(),
                 node.replicatedState(),
                 monitoring.executor().kitHosts(),
-                checks.readiness(),
+                checks.preflights(),
                 checks.probes());
         var answers = new OwnAnswers(
                 logs,
                 new DrillRecord(settings.runDir()),
                 monitoring.protection(),
-                checks.readiness(),
+                checks,
                 monitoring::report,
                 node.events()::post,
                 kits.pushed(),
                 kits.plugins(),
                 inspections,
                 files,
+                secrets,
                 new BackgroundChecks(node.self(), Thread::startVirtualThread),
                 new BackgroundChecks(node.self(), Thread::startVirtualThread));
         var peers = new PeerRequests(node.self(), node::state, node.log()::ask, answers::answer);

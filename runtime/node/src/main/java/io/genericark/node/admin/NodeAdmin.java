@@ -42,6 +42,7 @@ import io.genericark.node.membership.ClusterRecovery;
 import io.genericark.node.membership.MemberCommands;
 import io.genericark.node.membership.UpgradeProgress;
 import io.genericark.node.plugins.PluginService;
+import io.genericark.node.secrets.NodeSecrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,6 +77,7 @@ final class NodeAdmin implements AdminService {
     private final Supplier<NodeReport> report;
     private final Supplier<AdminReply.Configured> configured;
     private final PluginService plugins;
+    private final NodeSecrets secrets;
     private final NodeInspections inspections;
     private final NodeHistory history;
     private final PeerRequests peers;
@@ -101,6 +103,7 @@ final class NodeAdmin implements AdminService {
                 node.settings().configurationText(),
                 node.settings().configurationFile().toString());
         plugins = parts.kits().plugins();
+        secrets = parts.secrets();
         this.inspections = inspections;
         this.history = history;
         this.peers = peers;
@@ -147,9 +150,10 @@ final class NodeAdmin implements AdminService {
             case AdminRequest.InstallKit install -> install(install, by);
             case AdminRequest.Operations asked -> history.latest(asked);
             case AdminRequest.OneOperation(OperationId id) -> history.one(id);
-            case AdminRequest.PluginStep _ ->
+            case AdminRequest.BetweenNodes _ ->
                 failed(Failure.BAD_REQUEST, Message.of("only nodes ask this of each other"));
             case AdminRequest.ToNode asked -> peers.ask(asked);
+            case AdminRequest.SetSecret set -> setSecret(set, by);
             case AdminRequest.Kits kits -> kits();
             case AdminRequest.OneKit(String name) -> kit(name);
             case AdminRequest.Inspect inspect -> inspections.inspect(inspect);
@@ -341,6 +345,10 @@ final class NodeAdmin implements AdminService {
             Thread.currentThread().interrupt();
             return failed(Failure.UNKNOWN, Message.of("the node is stopping"));
         }
+    }
+
+    private AdminReply setSecret(AdminRequest.SetSecret request, String by) {
+        return secrets.set(request, command -> submit(command, LONGEST_WAIT_MILLIS / 4, by));
     }
 
     private AdminReply form(String by) {

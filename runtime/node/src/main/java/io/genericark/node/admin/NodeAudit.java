@@ -41,7 +41,7 @@ final class NodeAudit {
     /** Does nothing for a request that asks for no change. */
     void record(long atMillis, AdminRequest request, String by, AdminReply reply) {
         var words = words(request);
-        if (!words.isEmpty()) {
+        if (!words.isEmpty() && !(reply instanceof AdminReply.Pending)) { // such a request is repeated
             var outcome = outcome(reply);
             add(new AuditEntry(
                     outcome.index(),
@@ -112,6 +112,10 @@ final class NodeAudit {
             case AdminRequest.ChangePlugin change -> change.change().word() + " plugin " + change.subject();
             case AdminRequest.ChangePluginWith(var change, var options) ->
                 words(change) + (options.allNodes() ? " on all nodes" : "") + (options.force() ? ", forced" : "");
+            case AdminRequest.SetSecret set -> "set the secret " + set.name();
+            case AdminRequest.CopyFiles copy ->
+                "copy " + copy.files().size() + " files of " + copy.tag() + " from " + copy.from() + " to "
+                        + copy.node();
             case AdminRequest.Fence fence -> "fence " + fence.node();
             case AdminRequest.FormCluster _ -> "form a new cluster";
             case AdminRequest.RecoverCluster _ -> "recover the cluster from this node";
@@ -148,7 +152,8 @@ final class NodeAudit {
                     AdminRequest.Probe _,
                     AdminRequest.PlanRecovery _,
                     AdminRequest.Configuration _,
-                    AdminRequest.PluginStep _,
+                    AdminRequest.BetweenNodes _,
+                    AdminRequest.Secrets _,
                     AdminRequest.Plugins _ -> "";
         };
     }
@@ -164,6 +169,14 @@ final class NodeAudit {
                 new Outcome(refused.index(), Result.REFUSED, refused.refusal().text());
             case AdminReply.PluginChanged(String text) -> new Outcome(0, Result.DONE, text);
             case AdminReply.ClusterFormed(String text) -> new Outcome(0, Result.DONE, text);
+            case AdminReply.CopiedFiles copied ->
+                copied.failures().isEmpty()
+                        ? new Outcome(0, Result.DONE, "")
+                        : new Outcome(
+                                0,
+                                Result.DONE,
+                                "not copied: "
+                                        + String.join(", ", copied.failures().keySet()));
             case AdminReply.Fenced _ -> new Outcome(0, Result.DONE, "");
             case AdminReply.Failed failed ->
                 new Outcome(
@@ -190,6 +203,9 @@ final class NodeAudit {
                     AdminReply.Rehearsed _,
                     AdminReply.Preflighted _,
                     AdminReply.ListedFiles _,
+                    AdminReply.FilePart _,
+                    AdminReply.SecretList _,
+                    AdminReply.SecretValue _,
                     AdminReply.KitList _,
                     AdminReply.KitFileList _,
                     AdminReply.KitEdited _,

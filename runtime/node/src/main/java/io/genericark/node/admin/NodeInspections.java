@@ -9,7 +9,7 @@ import io.genericark.core.resource.Action;
 import io.genericark.kitclient.protocol.AnswerText;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
-import io.genericark.node.checks.ReadinessScheduler;
+import io.genericark.node.checks.PreflightMonitor;
 import io.genericark.node.checks.ResourceProbes;
 import io.genericark.node.checks.StandbyPreflights;
 import io.genericark.node.common.ReplicatedState;
@@ -25,7 +25,7 @@ record NodeInspections(
         NodeId self,
         ReplicatedState replicatedState,
         KitHosts kitHosts,
-        ReadinessScheduler readiness,
+        PreflightMonitor preflights,
         ResourceProbes probes) {
     private static final Duration APPLIED_WITHIN = Duration.ofSeconds(2);
 
@@ -79,7 +79,7 @@ record NodeInspections(
                     answer.outcome().name(),
                     summary,
                     AnswerText.lines(answer),
-                    StandbyPreflights.resolved(state, inspect.tag(), self, answer.findings()),
+                    StandbyPreflights.resolved(state, inspect.tag(), self, preflights.kits(), answer.findings()),
                     answer.traces());
         } catch (ExecutionException | TimeoutException e) {
             return new AdminReply.Failed(
@@ -107,7 +107,7 @@ record NodeInspections(
     AdminReply examine(AdminRequest.Scope scope) {
         try {
             return new AdminReply.Examined(
-                    readiness.preflight(scope == AdminRequest.Scope.ALL ? r -> true : readiness::usesAws));
+                    preflights.preflight(scope == AdminRequest.Scope.ALL ? r -> true : preflights::usesAws));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new AdminReply.Failed(Failure.UNAVAILABLE, Message.of("the node is stopping"));

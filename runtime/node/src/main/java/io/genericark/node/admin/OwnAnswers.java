@@ -4,12 +4,13 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.admin.NodeReport;
 import io.genericark.core.node.NodeEvent;
-import io.genericark.node.checks.ReadinessScheduler;
+import io.genericark.node.checks.ChecksWiring;
 import io.genericark.node.common.DrillRecord;
-import io.genericark.node.files.DiffMonitor;
+import io.genericark.node.files.DiffWiring;
 import io.genericark.node.kits.PushedKits;
 import io.genericark.node.monitoring.ProtectionWatch;
 import io.genericark.node.plugins.PluginService;
+import io.genericark.node.secrets.NodeSecrets;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -22,13 +23,14 @@ record OwnAnswers(
         NodeLogs logs,
         DrillRecord drill,
         ProtectionWatch protection,
-        ReadinessScheduler readiness,
+        ChecksWiring readiness,
         Supplier<NodeReport> report,
         Consumer<NodeEvent> events,
         PushedKits pushed,
         PluginService plugins,
         NodeInspections inspections,
-        DiffMonitor files,
+        DiffWiring.Parts files,
+        NodeSecrets secrets,
         BackgroundChecks background,
         BackgroundChecks probes) {
     AdminReply answer(AdminRequest.ToNode request) {
@@ -41,23 +43,35 @@ record OwnAnswers(
             case AdminRequest.DrillRecording asked -> drill.read(asked.drill());
             case AdminRequest.KitEdits asked -> pushed.edits(asked);
             case AdminRequest.Checks _ -> checks();
-            case AdminRequest.Rehearse asked -> readiness.rehearse(asked.tags());
-            case AdminRequest.Rehearsals _ -> readiness.rehearsed();
-            case AdminRequest.PassedPreflights _ -> readiness.preflighted();
-            case AdminRequest.AcceptRehearsal asked -> readiness.accept(asked.tags());
+            case AdminRequest.Rehearse asked -> readiness.rehearsals().rehearse(asked.tags());
+            case AdminRequest.Rehearsals _ -> readiness.rehearsals().rehearsed();
+            case AdminRequest.PassedPreflights _ -> readiness.preflights().preflighted();
+            case AdminRequest.AcceptRehearsal asked -> readiness.rehearsals().accept(asked.tags());
             case AdminRequest.PluginStep step -> plugins.answer(step);
             case AdminRequest.InspectOn asked ->
                 background.answer(
                         asked, () -> inspections.inspect(new AdminRequest.Inspect(asked.tag(), asked.inspection())));
             case AdminRequest.ExamineOn asked -> background.answer(asked, () -> inspections.examine(asked.scope()));
             case AdminRequest.Probe asked -> probes.answer(asked, () -> inspections.probe(asked));
-            case AdminRequest.ScanFiles asked -> background.answer(asked, () -> files.scan(asked.tag()));
-            case AdminRequest.LastFiles asked -> files.latest(asked);
+            case AdminRequest.ScanFiles asked ->
+                background.answer(asked, () -> files.monitor().scan(asked.tag()));
+            case AdminRequest.LastFiles asked -> files.monitor().latest(asked);
+            case AdminRequest.CopyFiles asked -> background.answer(asked, () -> copy(asked));
+            case AdminRequest.ReadFile asked -> files.copier().part(asked);
+            case AdminRequest.Secrets _ -> secrets.list();
+            case AdminRequest.ReadSecret asked -> secrets.read(asked);
             case AdminRequest.Repair asked -> {
                 events.accept(new NodeEvent.RepairRequested(asked.tag()));
                 yield checks();
             }
         };
+    }
+
+    /** The scan lets the status follow soon. */
+    private AdminReply copy(AdminRequest.CopyFiles request) {
+        var copied = files.copier().copy(request);
+        var _ = files.monitor().scan(request.tag());
+        return copied;
     }
 
     private AdminReply checks() {

@@ -1,23 +1,27 @@
 package io.genericark.node.checks;
 
+import io.genericark.admin.AdminReply;
 import io.genericark.core.Diagnostic;
-import io.genericark.core.Tag;
+import io.genericark.core.NodeId;
 import io.genericark.node.common.NodeContext;
-import io.genericark.node.common.NodeProblems;
 import io.genericark.node.common.Ports;
 import io.genericark.node.execution.KitHosts;
 import io.genericark.process.Threads;
 import io.genericark.rehearsal.RehearsalFile;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Schedules the periodic checks. Operators can ask for those of readiness, too. */
-public record ChecksWiring(ReadinessScheduler readiness, ResourceProbes probes) {
+/** Schedules the periodic checks. Operators can ask for preflights and rehearsals, too. */
+public record ChecksWiring(
+        CheckScheduler scheduler, PreflightMonitor preflights, RehearsalMonitor rehearsals, ResourceProbes probes) {
 
     /** The log for the core's proposals, which refuses a planned move to this node if a resource runs here already. */
     public static Ports.Log probingMoves(NodeContext node, KitHosts kitHosts, Ports.Log log) {
@@ -30,48 +34,72 @@ public record ChecksWiring(ReadinessScheduler readiness, ResourceProbes probes) 
     }
 
     /** Call it before the node reports its problems for the first time, or those of the last run would count as solved. */
-    private static void monitorStandbys(NodeContext node, CheckPort port, Consumer<Tag> preflight) {
-        var interval = node.settings().standbyInterval();
-        if (interval.isZero()) {
-            return;
-        }
-        var standbys = new StandbyMonitor(node.self(), interval, port, node.clocks()::bootNanos, preflight);
-        node.every(interval, "standby checks", standbys::tick);
-        node.every(NodeProblems.INTERVAL, "standby problems", standbys::forgetUnwatched);
-        node.problems().ask(standbys::problems);
-        node.problems().askStrays(standbys::strays);
-    }
-
     public static ChecksWiring open(
-            NodeContext node, KitHosts kitHosts, MoveGate gate, Supplier<Optional<Diagnostic>> tryStore) {
+            NodeContext node,
+            KitHosts kitHosts,
+            MoveGate gate,
+            Supplier<Optional<Diagnostic>> tryStore,
+            Function<NodeId, AdminReply> secretsOf) {
         var self = node.self();
         var settings = node.settings();
         var port = new NodeCheckPort(node, kitHosts);
         InstantSource clock = () -> Instant.ofEpochMilli(node.clocks().wallMillis());
+        var scheduler = scheduler(node);
+
+        var readiness = new ReadinessChecks(self, port, tryStore);
+        var preflights = new PreflightMonitor(readiness, settings.preflightInterval(), clock, scheduler);
         var file = new RehearsalFile(node.directory());
-        var thread = Executors.newSingleThreadExecutor(
-                Thread.ofVirtual().name("readiness check").factory());
-        node.open(thread::shutdownNow);
-        var schedule = new ReadinessScheduler.Schedule(
-                settings.preflightInterval(),
-                settings.rehearsalTime(),
-                node.clocks()::bootNanos,
-                () -> clock.instant().atZone(ZoneId.systemDefault()));
-        var readiness = new ReadinessScheduler(
-                new ReadinessChecks(self, port, tryStore),
-                schedule,
+        var rehearsals = new RehearsalMonitor(
+                readiness,
+                preflights,
+                new RehearsalMonitor.Schedule(
+                        CheckScheduler.again(settings.preflightInterval()),
+                        settings.rehearsalTime(),
+                        () -> clock.instant().atZone(ZoneId.systemDefault())),
                 file.read(),
                 log -> file.write(log, node.state().formatLevel()),
-                thread);
+                scheduler);
+        node.problems().ask(rehearsals::problems);
 
-        monitorStandbys(node, port, readiness::preflightSoon);
-
+        var interval = settings.standbyInterval();
+        if (interval.isPositive()) {
+            var standbys = new StandbyMonitor(self, interval, port, node.clocks()::bootNanos, preflights::checkSoon);
+            scheduler.add(standbys);
+            node.problems().ask(standbys::problems);
+            node.problems().askStrays(standbys::strays);
+            scheduler.add(new RequirementsMonitor(self, interval, port, secretsOf));
+        }
+        scheduler.add(new DataMonitor(self, port));
+        if (settings.preflightInterval().isPositive()) {
+            scheduler.add(new FencingMonitor(self, settings.preflightInterval(), port));
+        }
         var unknown = new UnknownChecks(self, node.clocks()::bootNanos);
         node.problems().ask(() -> unknown.problems(node.state()));
-        var data = new DataMonitor(self, port);
-        node.every(DataMonitor.INTERVAL, "data checks", data::tick);
-        var fencing = new FencingMonitor(self, settings.preflightInterval(), port, node.clocks()::bootNanos);
-        node.every(settings.preflightInterval(), "fencing checks", fencing::tick);
+        watchHealth(node, kitHosts, gate, port, clock);
+        return new ChecksWiring(scheduler, preflights, rehearsals, probes(node, port));
+    }
+
+    private static CheckScheduler scheduler(NodeContext node) {
+        var threads = Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("check").factory());
+        node.open(threads::shutdownNow);
+        var scheduler = new CheckScheduler(node.clocks()::bootNanos, task -> threads.execute(Threads.round(task)));
+        var tick = Stream.of(
+                        CheckScheduler.TICK,
+                        node.settings().standbyInterval(),
+                        node.settings().preflightInterval())
+                .filter(Duration::isPositive)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        node.every(tick, "checks", scheduler::tick);
+        return scheduler;
+    }
+
+    /** The health of the machine moves services, so it has a timer of its own, which no question about a standby can delay. */
+    private static void watchHealth(
+            NodeContext node, KitHosts kitHosts, MoveGate gate, CheckPort port, InstantSource clock) {
+        var self = node.self();
+        var settings = node.settings();
         var checks = new HealthChecks(node, kitHosts);
         var health = new HealthMonitor(
                 self,
@@ -88,12 +116,5 @@ public record ChecksWiring(ReadinessScheduler readiness, ResourceProbes probes) 
             health.tick();
         });
         health.askForTicks(ticks::runSoon);
-
-        node.problems().ask(readiness::problems);
-        node.every(
-                settings.preflightInterval().isZero() ? ReadinessScheduler.AGAIN : settings.preflightInterval(),
-                "readiness checks",
-                readiness::tick);
-        return new ChecksWiring(readiness, probes(node, port));
     }
 }

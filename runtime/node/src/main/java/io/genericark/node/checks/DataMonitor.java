@@ -6,6 +6,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Action;
@@ -20,15 +21,23 @@ import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.node.execution.KitAnswers;
 import io.genericark.node.execution.KitDiagnostics;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Asks the kits of this node's services to check the copies of their data, and reports changes to the cluster. For one thread; blocks. */
-public record DataMonitor(NodeId self, CheckPort outside) {
-    static final Duration INTERVAL = Duration.ofSeconds(3);
+/** Asks the kits of this node's services to check the copies of their data at each tick, and reports changes to the cluster. */
+public final class DataMonitor implements PeriodicCheck<Tag> {
+    private final NodeId self;
+    private final CheckPort outside;
+    private final Map<Tag, Diagnostic> failures = new TreeMap<>();
+
+    DataMonitor(NodeId self, CheckPort outside) {
+        this.self = self;
+        this.outside = outside;
+    }
 
     /** Why the other copies may not be marked as outdated: without a check, they would stay so for good. */
     public static Optional<Message> refusal(ClusterState state, List<KitInfo> kits, Command.OutdateData command) {
@@ -49,23 +58,39 @@ public record DataMonitor(NodeId self, CheckPort outside) {
                         kit.descriptor().name().equals(name) && kit.abilities().contains(Ability.DATA_CHECK));
     }
 
-    void tick() throws InterruptedException {
+    @Override
+    public Collection<Tag> subjects() {
         var state = outside.state();
         var kits = outside.kits();
-        var problems = new ArrayList<Diagnostic>();
-        for (var resource : state.resources().values()) {
-            if (isServed(state, resource)
-                    && isChecked(resource, kits)
-                    && !state.replicationOf(resource.tag()).isOn()) {
-                check(state, resource)
-                        .map(why -> Diagnostic.warning(
-                                Message.of(MessageId.COPIES_NOT_CHECKED, resource.tag()),
-                                Message.unstructured(KitDiagnostics.cut(why)),
-                                Message.literal("ark data")))
-                        .ifPresent(problems::add);
-            }
+        return state.resources().values().stream()
+                .filter(resource -> isServed(state, resource)
+                        && isChecked(resource, kits)
+                        && !state.replicationOf(resource.tag()).isOn())
+                .map(Resource::tag)
+                .toList();
+    }
+
+    @Override
+    public Duration run(Tag tag) throws InterruptedException {
+        var state = outside.state();
+        var resource = state.resources().get(tag);
+        var failure = resource != null && isServed(state, resource) ? check(state, resource) : Optional.<String>empty();
+        failures.remove(tag);
+        failure.ifPresent(why -> failures.put(
+                tag,
+                Diagnostic.warning(
+                        Message.of(MessageId.COPIES_NOT_CHECKED, tag),
+                        Message.unstructured(KitDiagnostics.cut(why)),
+                        Message.literal("ark data"))));
+        return Duration.ZERO;
+    }
+
+    @Override
+    public void settle() {
+        if (!failures.isEmpty()) {
+            failures.keySet().retainAll(subjects());
         }
-        outside.report("data", problems);
+        outside.report("data", List.copyOf(failures.values()));
     }
 
     private boolean isServed(ClusterState state, Resource resource) {

@@ -19,29 +19,28 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Has the fencing kit check whether this node could shut each other node down, and reports what it finds to the cluster: at once after a
- * change of the settings, and then from time to time. Changes nothing. For one thread; blocks as long as the kit does.
+ * change of the settings, and then from time to time.
  */
-final class FencingMonitor {
+final class FencingMonitor implements PeriodicCheck<FencingMonitor.Setup> {
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(20);
 
     private final NodeId self;
     private final Duration interval;
     private final CheckPort outside;
-    private final LongSupplier nanoTime;
     private @Nullable Done done;
 
-    private record Done(FencingSettings settings, List<NodeId> targets, long dueNanos, List<Diagnostic> problems) {}
+    record Setup(FencingSettings settings, List<NodeId> targets) {}
 
-    FencingMonitor(NodeId self, Duration interval, CheckPort outside, LongSupplier nanoTime) {
+    private record Done(Setup of, List<Diagnostic> problems) {}
+
+    FencingMonitor(NodeId self, Duration interval, CheckPort outside) {
         this.self = self;
         this.interval = interval;
         this.outside = outside;
-        this.nanoTime = nanoTime;
     }
 
     /** The time for the check of one node. The kit of a fence agent limits each call itself, and knows how slow its device may be. */
@@ -49,39 +48,40 @@ final class FencingMonitor {
         return settings.usesAgent() ? settings.timeoutMillis() : CHECK_TIMEOUT.toMillis();
     }
 
-    /** Checks if that is due, and reports what the cluster does not know yet. */
-    void tick() throws InterruptedException {
+    @Override
+    public List<Setup> subjects() {
         var state = outside.state();
         var fencing = state.fencing();
         var own = state.nodes().get(self);
         if (fencing == null || own == null || !own.presence().mayAct() || own.role() != NodeRole.VOTER) {
-            return;
+            return List.of();
         }
         var targets = state.nodes().values().stream()
                 .filter(n -> n.role() == NodeRole.VOTER)
                 .map(n -> n.id())
                 .toList();
-        var last = done;
-        if (last == null
-                || !last.settings().equals(fencing.settings())
-                || !last.targets().equals(targets)
-                || nanoTime.getAsLong() - last.dueNanos() >= 0) {
-            last = check(fencing.settings(), targets);
-            var now = outside.state().fencing();
-            if (now == null || !now.settings().equals(last.settings())) {
-                return; // the cluster would take the result for one of the new settings
+        return List.of(new Setup(fencing.settings(), targets));
+    }
+
+    /** The cluster would take the result of earlier settings for one of the present ones. */
+    @Override
+    public void settle() {
+        var state = outside.state();
+        var fencing = state.fencing();
+        if (done != null && fencing != null && subjects().contains(done.of())) {
+            var own = state.node(self);
+            var known = fencing.check(own);
+            if (known == null || !known.problems().equals(done.problems())) {
+                outside.propose(new Command.ReportFencing(self, own.incarnation(), done.problems()));
             }
-            done = last;
-        }
-        var known = fencing.check(own);
-        if (known == null || !known.problems().equals(last.problems())) {
-            outside.propose(new Command.ReportFencing(self, own.incarnation(), last.problems()));
         }
     }
 
-    private Done check(FencingSettings settings, List<NodeId> targets) throws InterruptedException {
+    @Override
+    public Duration run(Setup setup) throws InterruptedException {
+        var settings = setup.settings();
         var found = new LinkedHashMap<NodeId, FromHost.Finished>();
-        for (var target : targets) {
+        for (var target : setup.targets()) {
             found.put(target, KitAnswers.await(outside.checkFencing(settings, target), timeoutMillis(settings)));
         }
         var elsewhere = found.entrySet().stream()
@@ -90,10 +90,8 @@ final class FencingMonitor {
                 .toList();
         var problems = new ArrayList<Diagnostic>();
         found.forEach((target, finished) -> problems.addAll(problems(target, finished, elsewhere)));
-        var again = ReadinessScheduler.AGAIN;
-        var next = problems.isEmpty() || interval.compareTo(again) < 0 ? interval : again;
-        return new Done(
-                settings, targets, nanoTime.getAsLong() + next.toNanos(), ReportLimits.fitting(List.copyOf(problems)));
+        done = new Done(setup, ReportLimits.fitting(List.copyOf(problems)));
+        return problems.isEmpty() ? interval : CheckScheduler.again(interval);
     }
 
     /** An error about this node means that the settings name another machine, unless the checks of the other nodes have found the same. */
@@ -123,7 +121,7 @@ final class FencingMonitor {
 
     private static Severity severity(Preflight.Finding finding) {
         return switch (finding.severity()) {
-            case OK, UNKNOWN, HELD, DEPENDENT -> Severity.INFO;
+            case OK, UNKNOWN, HELD, DEPENDENT, ABSENT -> Severity.INFO;
             case WARNING -> Severity.WARNING;
             case ERROR -> Severity.ERROR;
         };

@@ -7,6 +7,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.SortedMaps;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.node.common.Ports;
@@ -17,10 +18,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /**
  * Makes the target of a planned move refuse it, if a resource runs there already. Its restore would adopt that copy, which knows nothing of
- * what the owner has written. Holds this node's confirmation back until the standby checks have answered; one that cannot tell refuses nothing.
+ * what the owner has written. The same holds if it lacks the data or the user of a resource. Holds this node's confirmation back until the standby checks have answered; one that cannot tell refuses nothing.
  *
  * <p>Thread-safe; never blocks.
  */
@@ -77,12 +79,11 @@ final class MoveProbes implements Ports.Log {
         return move != null && move.since() == confirmation.since();
     }
 
-    /** The resources that the move brings to this node, and whose kits can find them here. */
+    /** The resources that the move brings to this node, and about which it can find something out. */
     private List<Tag> arriving(ClusterState state, Command.MovePrepared confirmation) {
         if (!isCurrent(state, confirmation)) {
             return List.of();
         }
-        var kits = outside.kits();
         return state.placementOf(confirmation.tag()).preparing().stream()
                 .flatMap(move -> SortedMaps.with(move.neighbours(), confirmation.tag(), move.to()).entrySet().stream())
                 .filter(leg -> leg.getValue().equals(self) && state.resources().containsKey(leg.getKey()))
@@ -92,18 +93,43 @@ final class MoveProbes implements Ports.Log {
                     if (resource == null || !resource.wanted()) {
                         return false;
                     }
-                    var rule = ProbeRule.of(state, resource, kits);
-                    return rule.hasStandbyCheck() && rule.trustsStandbyCheck();
+                    return isProbed(state, resource) || RequirementsMonitor.hasDeclarations(outside, resource);
                 })
                 .toList();
     }
 
+    private boolean isProbed(ClusterState state, Resource resource) {
+        var rule = ProbeRule.of(state, resource, outside.kits());
+        return rule.hasStandbyCheck() && rule.trustsStandbyCheck();
+    }
+
     private Command answer(Command.MovePrepared c, List<Tag> arriving) {
-        return probes.probe(arriving, PATIENCE).stream()
+        var state = outside.state();
+        var resources = arriving.stream()
+                .flatMap(tag -> Stream.ofNullable(state.resources().get(tag)))
+                .toList();
+        var probed = resources.stream()
+                .filter(resource -> isProbed(state, resource))
+                .map(Resource::tag)
+                .toList();
+        return probes.probe(probed, PATIENCE).stream()
                 .filter(seen -> seen.verdict() == Sighting.Verdict.RUNNING)
+                .map(this::refusal)
                 .findFirst()
-                .map(seen -> new Command.MovePrepared(c.node(), c.incarnation(), c.tag(), c.since(), refusal(seen)))
+                .or(() -> resources.stream().flatMap(this::lacks).findFirst())
+                .map(why -> new Command.MovePrepared(c.node(), c.incarnation(), c.tag(), c.since(), why))
                 .orElse(c);
+    }
+
+    private Stream<Message> lacks(Resource resource) {
+        try {
+            return RequirementsMonitor.lacks(self, outside, resource, 0).stream()
+                    .flatMap(List::stream)
+                    .map(found -> Diagnostic.advised(found.on(self).statement(), found.advice()));
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return Stream.empty();
+        }
     }
 
     private Message refusal(Sighting seen) {

@@ -6,6 +6,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
+import io.genericark.core.Tag;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.kitclient.protocol.AnswerText;
@@ -18,6 +19,8 @@ import io.genericark.rehearsal.RehearsalFindings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +35,13 @@ record ReadinessChecks(NodeId self, CheckPort outside, Supplier<Optional<Diagnos
      * @param isConclusive whether the kit has checked anything, or has nothing to check
      */
     record Answer(Examination examination, RehearsalFindings found, boolean isConclusive) {}
+
+    /** The resources that are extended to this node. */
+    SortedMap<Tag, Resource> own() {
+        var own = new TreeMap<>(outside.state().resources());
+        own.values().removeIf(resource -> !resource.priorities().containsKey(self));
+        return own;
+    }
 
     Answer preflight(Resource resource) throws InterruptedException {
         return ask(resource, KitAction.PREFLIGHT, resource.parametersOn(self));
@@ -64,7 +74,8 @@ record ReadinessChecks(NodeId self, CheckPort outside, Supplier<Optional<Diagnos
         var finished = KitAnswers.await(
                 KitAnswers.askingAgain(action, () -> outside.inspect(action, resource, parameters, timeoutMillis)),
                 KitAnswers.ofAllAttempts(resource.policy()));
-        var findings = StandbyPreflights.resolved(outside.state(), resource.tag(), self, finished.findings());
+        var findings =
+                StandbyPreflights.resolved(outside.state(), resource.tag(), self, outside.kits(), finished.findings());
         var found = found(action, finished, findings);
         return new Answer(
                 new Examination(

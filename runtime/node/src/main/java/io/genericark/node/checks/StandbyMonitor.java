@@ -15,6 +15,7 @@ import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.node.execution.KitAnswers;
 import io.genericark.node.execution.KitDiagnostics;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,10 +33,10 @@ import java.util.function.LongSupplier;
  * was mounted by hand. Reports each with the command that stops it, and changes nothing. A problem lasts until a check disproves it or the
  * resource is in service here, also while the resource moves between other nodes, and across a restart of this node.
  *
- * <p>Skips a resource while its hierarchy moves and shortly after, and all resources while a hierarchy moves to this node. {@link #tick} is for
- * one thread, and blocks as long as the kits do. The other methods are thread-safe.
+ * <p>Skips a resource while its hierarchy moves and shortly after, and all resources while a hierarchy moves to this node.
+ * {@link #problems} and {@link #strays} are thread-safe.
  */
-final class StandbyMonitor {
+final class StandbyMonitor implements PeriodicCheck<Tag> {
     /** This long after a placement has changed, its release or restore is done. */
     private static final Duration SETTLED = Duration.ofSeconds(10);
 
@@ -47,7 +48,6 @@ final class StandbyMonitor {
     private final Consumer<Tag> preflight;
     private final Set<Tag> inconclusive = new HashSet<>();
     private final Map<Tag, Placed> placed = new HashMap<>();
-    private final Map<Tag, Long> dueNanos = new HashMap<>();
 
     /** The last conclusive answer for each resource that has had one since this node started. */
     private final Map<Tag, List<Diagnostic>> answers = new HashMap<>();
@@ -65,36 +65,46 @@ final class StandbyMonitor {
         probes = new ResourceProbes(self, outside, nanoTime);
     }
 
-    /** Checks what is due. */
-    void tick() throws InterruptedException {
+    @Override
+    public void settle() {
         var state = outside.state();
-        observe(state);
-        for (var resource : state.resources().values()) {
-            var now = outside.state();
-            if (isReceiving(now) || !isSettledStandby(now, resource) || !isDue(resource.tag())) {
-                continue;
-            }
-            var rule = ProbeRule.of(now, resource, outside.kits());
-            if (rule.hasStandbyCheck()) {
-                check(resource);
-            } else if (!rule.mayHaveStandbyCheck()) { // otherwise its kit is not loaded yet
-                remember(resource.tag(), List.of());
-            }
-        }
-    }
-
-    private void observe(ClusterState state) {
         placed.keySet().retainAll(state.resources().keySet());
-        dueNanos.keySet().retainAll(state.resources().keySet());
         inconclusive.retainAll(state.resources().keySet());
         for (var tag : state.resources().keySet()) {
             var now = state.placementOf(tag);
             var before = placed.get(tag);
             if (before == null || !isSame(before.at(), now)) {
                 placed.put(tag, new Placed(now, nanoTime.getAsLong()));
-                dueNanos.remove(tag);
             }
         }
+        forgetUnwatched(state);
+    }
+
+    @Override
+    public Collection<Tag> subjects() {
+        var state = outside.state();
+        return state.resources().values().stream()
+                .filter(resource -> isSettledStandby(state, resource))
+                .map(Resource::tag)
+                .toList();
+    }
+
+    @Override
+    public Duration run(Tag tag) throws InterruptedException {
+        var state = outside.state();
+        var resource = state.resources().get(tag);
+        if (resource == null || !isSettledStandby(state, resource)) {
+            return Duration.ZERO;
+        }
+        var rule = ProbeRule.of(state, resource, outside.kits());
+        if (!rule.mayHaveStandbyCheck()) {
+            remember(tag, List.of());
+        } else if (rule.hasStandbyCheck() && !isReceiving(state)) {
+            check(resource);
+        } else {
+            return Duration.ZERO; // it has to wait, or its kit is not loaded yet
+        }
+        return pause(tag);
     }
 
     private static boolean isSame(Placement one, Placement other) {
@@ -134,11 +144,6 @@ final class StandbyMonitor {
         return seen != null && isSame(seen.at(), now) && nanoTime.getAsLong() - seen.sinceNanos() >= SETTLED.toNanos();
     }
 
-    private boolean isDue(Tag tag) {
-        var due = dueNanos.get(tag);
-        return due == null || nanoTime.getAsLong() - due >= 0;
-    }
-
     private void check(Resource resource) throws InterruptedException {
         var tag = resource.tag();
         var timeoutMillis = resource.policy().checkTimeoutMillis();
@@ -156,13 +161,11 @@ final class StandbyMonitor {
                 && (!problems.isEmpty() || ResourceProbes.isConclusive(finished))) {
             remember(tag, problems);
         }
-        // What keeps a check from answering may block a restore too, and the next regular preflight may be an hour
-        // away.
+        // What keeps a check from answering may block a restore too, so the preflight does not wait for its time.
         var hasChanged = ResourceProbes.isConclusive(finished) ? inconclusive.remove(tag) : inconclusive.add(tag);
         if (hasChanged && StandbyPreflights.isDeclaredStandalone(resource, outside.kits())) {
             preflight.accept(tag);
         }
-        dueNanos.put(tag, nanoTime.getAsLong() + pause(tag));
     }
 
     private synchronized void remember(Tag tag, List<Diagnostic> problems) {
@@ -170,8 +173,8 @@ final class StandbyMonitor {
     }
 
     /** Varies by node and resource, so that they do not all check at once. */
-    private long pause(Tag tag) {
-        return interval.toNanos() / 100 * (90 + Math.floorMod((self + "/" + tag).hashCode(), 20));
+    private Duration pause(Tag tag) {
+        return interval.dividedBy(100).multipliedBy(90 + Math.floorMod((self + "/" + tag).hashCode(), 20));
     }
 
     private Diagnostic problem(Tag tag, Diagnostic found, boolean isOnlyAReplica) {
@@ -195,9 +198,8 @@ final class StandbyMonitor {
                 problem.severity(), title(tag, problem.severity(), isOnlyAReplica), Message.EMPTY, Message.EMPTY));
     }
 
-    /** Forgets what was found of resources that are in service here, deleted or in maintenance. Call it every few seconds. */
-    synchronized void forgetUnwatched() {
-        var state = outside.state();
+    /** Forgets what was found of resources that are in service here, deleted or in maintenance. */
+    private synchronized void forgetUnwatched(ClusterState state) {
         answers.keySet().retainAll(state.resources().keySet());
         for (var resource : state.resources().values()) {
             if (answers.containsKey(resource.tag()) && !isWatched(state, resource)) {

@@ -13,6 +13,7 @@ import io.genericark.kitclient.protocol.KitInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What a preflight can tell on a node that does not have the resource in service. A kit sees only its machine; this adds the cluster. Pure. */
@@ -35,9 +36,20 @@ public final class StandbyPreflights {
     }
 
     static boolean isDeclaredStandalone(Resource resource, List<KitInfo> kits) {
+        return declares(resource, kits, Ability.STANDALONE_PREFLIGHT);
+    }
+
+    static boolean declares(Resource resource, List<KitInfo> kits, Ability ability) {
         return kit(resource, kits)
-                .filter(kit -> kit.abilities().contains(Ability.STANDALONE_PREFLIGHT))
+                .filter(kit -> kit.abilities().contains(ability))
                 .isPresent();
+    }
+
+    /** Whether its preflight asks only this machine and its own network, and so may run often. */
+    static boolean isLocal(Resource resource, List<KitInfo> kits) {
+        var own = abilities(resource, kits);
+        return (own.contains(Ability.STANDALONE_PREFLIGHT) || own.contains(Ability.ADDRESS))
+                && !usesAws(resource, kits);
     }
 
     static boolean usesAws(Resource resource, List<KitInfo> kits) {
@@ -50,10 +62,12 @@ public final class StandbyPreflights {
         if (own.contains(Ability.STANDALONE_PREFLIGHT) || own.contains(Ability.ADDRESS) || usesAws(resource, kits)) {
             return Stream.empty();
         }
-        return below(state, resource.tag()).filter(tag -> {
-            var child = state.resources().get(tag);
-            return child != null && !abilities(child, kits).contains(Ability.ADDRESS);
-        });
+        return below(state, resource.tag()).filter(tag -> mayProvideFiles(state, tag, kits));
+    }
+
+    private static boolean mayProvideFiles(ClusterState state, Tag tag, List<KitInfo> kits) {
+        var resource = state.resources().get(tag);
+        return resource != null && !abilities(resource, kits).contains(Ability.ADDRESS);
     }
 
     /** Kits for units and agents are made on demand, and are not among {@code kits}. */
@@ -75,13 +89,19 @@ public final class StandbyPreflights {
         return Hierarchies.withDescendants(state, tag).stream().filter(each -> !each.equals(tag));
     }
 
-    /** The findings of a preflight on this node, without {@code HELD} and {@code DEPENDENT}. */
-    public static List<Finding> resolved(ClusterState state, Tag tag, NodeId node, List<Finding> findings) {
+    /** The findings of a preflight on this node, without {@code HELD}, {@code DEPENDENT} and {@code ABSENT}. */
+    public static List<Finding> resolved(
+            ClusterState state, Tag tag, NodeId node, List<KitInfo> kits, List<Finding> findings) {
         return findings.stream()
                 .map(finding -> switch (finding.severity()) {
                     case OK, UNKNOWN, WARNING, ERROR -> finding;
-                    case HELD -> explained(finding, owner(state, tag, node));
-                    case DEPENDENT -> explained(finding, missingChild(state, tag, node));
+                    case HELD -> explained(finding, owner(state, tag, node), Severity.UNKNOWN);
+                    case DEPENDENT -> explained(finding, missingProvider(state, tag, node, _ -> true), Severity.ERROR);
+                    case ABSENT ->
+                        explained(
+                                finding,
+                                missingProvider(state, tag, node, other -> mayProvideFiles(state, other, kits)),
+                                Severity.ERROR);
                 })
                 .toList();
     }
@@ -93,16 +113,21 @@ public final class StandbyPreflights {
                 .map(owner -> tag + " is in service on " + owner);
     }
 
-    private static Optional<String> missingChild(ClusterState state, Tag tag, NodeId node) {
-        return below(state, tag)
-                .filter(child -> !state.statusOf(child, node).state().inService())
+    /** Any part of the service may provide something, unless it starts later. A dependency that is not declared is a problem of its own. */
+    private static Optional<String> missingProvider(
+            ClusterState state, Tag tag, NodeId node, Predicate<Tag> mayProvide) {
+        var later = Hierarchies.withAncestors(state, tag);
+        return Stream.concat(below(state, tag), Hierarchies.of(state, tag).members().stream())
+                .filter(other -> !later.contains(other)
+                        && !state.statusOf(other, node).state().inService())
+                .filter(mayProvide)
                 .findFirst()
-                .map(child -> child + " is not in service on " + node);
+                .map(other -> other + " is not in service on " + node);
     }
 
-    private static Finding explained(Finding finding, Optional<String> reason) {
+    private static Finding explained(Finding finding, Optional<String> reason, Severity otherwise) {
         return reason.map(why ->
                         new Finding(Severity.OK, finding.what(), finding.why() + "; as expected, because " + why, ""))
-                .orElse(new Finding(Severity.UNKNOWN, finding.what(), finding.why(), finding.next()));
+                .orElse(new Finding(otherwise, finding.what(), finding.why(), finding.next()));
     }
 }

@@ -67,6 +67,7 @@ public final class NodeProblems {
     private synchronized List<Diagnostic> replicated() {
         return Stream.concat(bySource.values().stream(), asked.stream().map(Supplier::get))
                 .flatMap(List::stream)
+                .distinct() // two checks may find the same
                 .toList();
     }
 

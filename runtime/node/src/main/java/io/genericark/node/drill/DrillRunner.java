@@ -14,7 +14,7 @@ import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.node.checks.ReadinessScheduler;
+import io.genericark.node.checks.RehearsalMonitor;
 import io.genericark.node.common.DrillRecord;
 import io.genericark.node.common.InjectedCut;
 import io.genericark.node.common.NodeContext;
@@ -52,7 +52,7 @@ public final class DrillRunner implements AutoCloseable {
     private final Supplier<NodeView> view;
     private final NodeExecutor executor;
     private final Ports.Store store;
-    private final ReadinessScheduler readiness;
+    private final RehearsalMonitor rehearsals;
     private final DrillRecord record;
     private final DrillAgent agent = new DrillAgent();
     private final Semaphore news = new Semaphore(0);
@@ -69,12 +69,12 @@ public final class DrillRunner implements AutoCloseable {
             Supplier<NodeView> view,
             NodeExecutor executor,
             Ports.Store store,
-            ReadinessScheduler readiness) {
+            RehearsalMonitor rehearsals) {
         this.node = node;
         this.view = view;
         this.executor = executor;
         this.store = store;
-        this.readiness = readiness;
+        this.rehearsals = rehearsals;
         record = new DrillRecord(node.settings().runDir());
     }
 
@@ -83,8 +83,8 @@ public final class DrillRunner implements AutoCloseable {
             Supplier<NodeView> view,
             NodeExecutor executor,
             Ports.Store store,
-            ReadinessScheduler readiness) {
-        var runner = node.open(new DrillRunner(node, view, executor, store, readiness));
+            RehearsalMonitor rehearsals) {
+        var runner = node.open(new DrillRunner(node, view, executor, store, rehearsals));
         node.replicatedState().onState(state -> {
             if (state.drills().open().findAny().isPresent()) {
                 runner.news.release();
@@ -188,7 +188,7 @@ public final class DrillRunner implements AutoCloseable {
         return new DrillAgent.Machine(
                 Version.TEXT,
                 unable,
-                readiness.worst(tags).map(Diagnostic::text).orElse(""));
+                rehearsals.worst(tags).map(Diagnostic::text).orElse(""));
     }
 
     private boolean isSupervised() {

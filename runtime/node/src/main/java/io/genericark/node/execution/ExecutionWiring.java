@@ -49,6 +49,10 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
         node.problems().ask(() -> executor.kitHosts().problems(node.self()));
         node.every(StarvationMonitor.TICK, "starvation", new StarvationMonitor(executor.kitHosts())::tick);
         watchStops(node, executor.kitHosts());
+        executor.kitHosts()
+                .onAnswer((order, answer) -> answer.mark()
+                        .flatMap(mark -> KitFacts.report(node.self(), node.state(), order, mark))
+                        .ifPresent(node.log()::propose));
         WarmUp.schedule(node, executor::isGuarded, tag -> {
             var _ = RequestWarmUp.run(KitFacts.of(node.settings(), node.state(), tag));
             MarkedProcesses.catchUp();

@@ -47,7 +47,7 @@ public final class KitDiagnostics {
     /** The findings that are problems; not what is fine or could not be checked. */
     public static Stream<Diagnostic> problems(List<Preflight.Finding> findings) {
         return findings.stream().flatMap(f -> switch (f.severity()) {
-            case OK, UNKNOWN, HELD, DEPENDENT -> Stream.empty();
+            case OK, UNKNOWN, HELD, DEPENDENT, ABSENT -> Stream.empty();
             case WARNING -> Stream.of(of(Severity.WARNING, f));
             case ERROR -> Stream.of(of(Severity.ERROR, f));
         });

@@ -7,6 +7,8 @@ import io.genericark.api.Replicable;
 import io.genericark.config.HostPort;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.node.ActionOrder;
 import io.genericark.core.placement.LastOwner;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
@@ -15,24 +17,29 @@ import io.genericark.core.replica.Duty;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.Standby;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.DataMark;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Probe;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.candidates.Patience;
+import io.genericark.core.rules.data.DataMarks;
 import io.genericark.core.rules.scheduler.PlannedMoves;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Drain;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeAddress;
 import io.genericark.kitclient.protocol.CheckFacts;
 import io.genericark.kitclient.protocol.ClusterFacts;
+import io.genericark.kitclient.protocol.MarkFacts;
 import io.genericark.kitclient.protocol.MoveFacts;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.ProbeFacts;
 import io.genericark.kitclient.protocol.ServiceFacts;
+import io.genericark.kitclient.protocol.WrittenMark;
 import io.genericark.node.common.MemberAddresses;
 import io.genericark.node.common.NodeSettings;
 import java.net.InetAddress;
@@ -77,7 +84,27 @@ final class KitFacts {
                 patience(settings, state, tag),
                 Patience.isUntouched(state, tag),
                 service(settings.self(), state, resource),
-                ownAddresses(settings).map(InetAddress::getHostAddress).toList());
+                ownAddresses(settings).map(InetAddress::getHostAddress).toList(),
+                mark(settings.self(), state, tag));
+    }
+
+    private static Optional<MarkFacts> mark(NodeId self, ClusterState state, Tag tag) {
+        if (!state.has(Feature.DATA_MARKS) || !DataMarks.apply(state, tag)) {
+            return Optional.empty();
+        }
+        var mark = Optional.ofNullable(state.marks().get(tag));
+        return Optional.of(new MarkFacts(
+                mark.map(it -> new WrittenMark(it.text(), it.mountPoint())),
+                mark.filter(it -> self.equals(it.acceptedOn())).isPresent()));
+    }
+
+    /** The report of a mark that the log lacks. Each check returns the mark again, so a lost report does no harm. */
+    static Optional<Command> report(NodeId self, ClusterState state, ActionOrder order, WrittenMark mark) {
+        return new DataMark(mark.text(), mark.mountPoint(), null)
+                        .equals(state.marks().get(order.tag()))
+                ? Optional.empty()
+                : Optional.of(new Command.ReportMark(
+                        self, order.incarnation(), order.epoch(), order.tag(), mark.text(), mark.mountPoint()));
     }
 
     private static Optional<ProbeFacts> probe(Probe probe) {

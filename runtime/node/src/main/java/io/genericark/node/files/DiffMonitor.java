@@ -17,8 +17,10 @@ import io.genericark.diff.FileComparison;
 import io.genericark.diff.FileDifference;
 import io.genericark.diff.FileEntry;
 import io.genericark.diff.FileListing;
+import io.genericark.node.checks.PeriodicCheck;
 import io.genericark.text.Printable;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -37,9 +39,9 @@ import org.jspecify.annotations.Nullable;
  * is a note. It becomes a warning when files that the policy lists have differed for {@link #LASTING}.
  *
  * <p>A comparison without a result changes nothing: what was found stays until another one disproves it, also across a restart of this
- * node. {@link #tick} is for one thread; it blocks, as {@link #scan} does. The other methods are thread-safe, and never block.
+ * node. {@link #scan} blocks; it, {@link #problems} and {@link #latest} are thread-safe.
  */
-public final class DiffMonitor {
+public final class DiffMonitor implements PeriodicCheck<Tag> {
     /** Long enough to patch the machines in turn. */
     static final Duration LASTING = Duration.ofHours(1);
 
@@ -58,7 +60,13 @@ public final class DiffMonitor {
     /** The resources that an operator has just had scanned, so that the status should follow soon. */
     private final Set<Tag> requested = ConcurrentHashMap.newKeySet();
 
-    private long dueNanos;
+    /** The nodes that have not answered in this round, and are not asked again. */
+    private final Set<NodeId> silent = new HashSet<>();
+
+    /** The first reading of all files must not slow the start of services. */
+    private final long firstRoundNanos;
+
+    private boolean hasBegun;
 
     /** Null until the first round has ended. */
     private volatile @Nullable List<Diagnostic> problems;
@@ -81,44 +89,52 @@ public final class DiffMonitor {
 
     private record Pair(long own, long reference) {}
 
-    /** @param interval between two rounds; zero if {@link #tick} is never called */
+    /** @param interval between two rounds; zero if there are none */
     DiffMonitor(NodeId self, DiffPort outside, FileListings listings, Duration interval) {
         this.self = self;
         this.outside = outside;
         this.listings = listings;
         this.interval = interval;
-        dueNanos = outside.nanoTime()
-                + interval.toNanos(); // the first reading of all files must not slow the start of services
+        firstRoundNanos = outside.nanoTime() + interval.toNanos();
     }
 
-    /** Compares what is due. */
-    void tick() throws InterruptedException {
-        var isRound = outside.nanoTime() - dueNanos >= 0;
-        if (!isRound && (requested.isEmpty() || problems == null)) {
+    @Override
+    public Collection<Tag> subjects() {
+        hasBegun = outside.nanoTime() - firstRoundNanos >= 0;
+        return hasBegun ? watched(outside.state()) : Set.of();
+    }
+
+    @Override
+    public boolean isOutdated(Tag tag) {
+        return requested.contains(tag);
+    }
+
+    @Override
+    public Duration run(Tag tag) throws InterruptedException {
+        requested.remove(tag);
+        var resource = outside.state().resources().get(tag);
+        if (resource != null) {
+            check(resource);
+        }
+        return interval;
+    }
+
+    @Override
+    public void settle() {
+        if (!hasBegun) {
             return;
         }
         var watched = watched(outside.state());
-        var due = new TreeSet<>(isRound ? watched : requested);
-        requested.removeAll(due);
         listings.retain(watched);
         findings.keySet().retainAll(watched);
         refusals.keySet().retainAll(watched);
-        var silent = new HashSet<NodeId>();
-        for (var tag : due) {
-            var resource = outside.state().resources().get(tag);
-            if (resource != null && watched.contains(tag)) {
-                check(resource, silent);
-            }
-        }
+        silent.clear();
         problems = Stream.concat(
                         findings.entrySet().stream()
                                 .filter(each -> !each.getValue().reason().isEmpty())
                                 .map(each -> problem(each.getKey(), each.getValue())),
                         refusals.entrySet().stream().map(each -> refusal(each.getKey(), each.getValue())))
                 .toList();
-        if (isRound) {
-            dueNanos = outside.nanoTime() + interval.toNanos();
-        }
     }
 
     private Set<Tag> watched(ClusterState state) {
@@ -126,11 +142,10 @@ public final class DiffMonitor {
                 .filter(resource -> resource.priorities().size() > 1
                         && resource.priorities().containsKey(self))
                 .map(Resource::tag)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** @param silent the nodes that have not answered in this round, and are not asked again */
-    private void check(Resource resource, Set<NodeId> silent) throws InterruptedException {
+    private void check(Resource resource) throws InterruptedException {
         var tag = resource.tag();
         FileListing own;
         try {
@@ -147,7 +162,7 @@ public final class DiffMonitor {
             return;
         }
         var before = before(resource, reference);
-        findings.put(tag, silent.contains(reference) ? before : compare(tag, own, before, silent));
+        findings.put(tag, silent.contains(reference) ? before : compare(tag, own, before));
     }
 
     /** What is known from earlier comparisons with this node under this policy. */
@@ -174,7 +189,7 @@ public final class DiffMonitor {
     }
 
     /** The other node sends its entries only if its listing differs from this one, and one of the two has changed. */
-    private Finding compare(Tag tag, FileListing own, Finding before, Set<NodeId> silent) {
+    private Finding compare(Tag tag, FileListing own, Finding before) {
         var pair = before.pair();
         var known = pair != null && pair.own() == own.digest() ? pair.reference() : own.digest();
         var reply = outside.ask(new AdminRequest.LastFiles(before.reference(), tag, known));

@@ -10,6 +10,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.keys.ClusterKey;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.node.checks.CheckScheduler;
 import io.genericark.node.common.NodeContext;
 import io.genericark.node.execution.KitAnswers;
 import io.genericark.node.execution.KitHosts;
@@ -31,18 +32,26 @@ public final class DiffWiring implements DiffPort {
         this.peers = peers;
     }
 
+    /** What compares the files, and what copies them. */
+    public record Parts(DiffMonitor monitor, FileCopier copier) {}
+
     /** Call it before the node reports its problems for the first time, or those of the last run would count as solved. */
-    public static DiffMonitor open(
-            NodeContext node, KitHosts kitHosts, Function<AdminRequest.ToNode, AdminReply> peers) {
+    public static Parts open(
+            NodeContext node,
+            KitHosts kitHosts,
+            CheckScheduler scheduler,
+            Function<AdminRequest.ToNode, AdminReply> peers) {
         var port = new DiffWiring(node, kitHosts, peers);
         var interval = node.settings().standbyInterval();
         var listings = new FileListings(node.self(), port, new WatchedDisk(new Disk() {}, PATIENCE));
         var monitor = new DiffMonitor(node.self(), port, listings, interval);
         if (interval.isPositive()) {
-            node.every(interval, "file comparison", monitor::tick);
+            scheduler.add(monitor);
             node.problems().ask(monitor::problems);
         }
-        return monitor;
+        return new Parts(
+                monitor,
+                new FileCopier(port, listings, node.settings().stateDir().resolve("replaced")));
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.RetiredParameters;
-import io.genericark.kitclient.secrets.SecretParameters;
+import io.genericark.text.Passwords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +105,7 @@ record KitUse(String user, Kind kind, String kit, List<Map<String, String>> para
         var plain = new TreeMap<>(RetiredParameters.without(version.descriptor().name(), given));
         for (var spec : version.descriptor().parameters()) {
             var text = given.get(spec.name());
-            if (text != null && SecretParameters.secretIn(text).isPresent()) {
+            if (text != null && Passwords.secretIn(text).isPresent()) {
                 plain.remove(spec.name());
             } else {
                 specs.add(spec);

@@ -51,13 +51,19 @@ class DataMonitorTest implements StrictCheckPort {
         propose(new Command.Report(A, 1, state.epoch(), DISK, ResourceState.ISP, ""));
     }
 
+    private void tick(NodeId node) {
+        var scheduler = new CheckScheduler(() -> 0, Runnable::run);
+        scheduler.add(new DataMonitor(node, this));
+        scheduler.tick();
+    }
+
     @Test
     void onlyTheOwnerReportsAndOnlyOnceAndOnlyItsNodes() throws InterruptedException {
         var before = state.index();
 
-        new DataMonitor(B, this).tick();
-        new DataMonitor(A, this).tick();
-        new DataMonitor(A, this).tick();
+        tick(B);
+        tick(A);
+        tick(A);
 
         assertThat(state.index()).isEqualTo(before + 1);
         assertThat(state.dataOf(DISK).copies()).containsOnlyKeys(A, B);
@@ -67,7 +73,7 @@ class DataMonitorTest implements StrictCheckPort {
     void aCutDuringTheCheckIsNotUndoneByIt() throws InterruptedException {
         duringTheCheck = () -> propose(new Command.OutdateData(DISK, A));
 
-        new DataMonitor(A, this).tick();
+        tick(A);
 
         assertThat(state.dataOf(DISK).isCurrentOn(B)).isFalse();
     }
@@ -75,13 +81,13 @@ class DataMonitorTest implements StrictCheckPort {
     @Test
     void aCheckThatFailsChangesNothingAndIsAProblemUntilItWorks() throws InterruptedException {
         outcome = Outcome.BROKEN;
-        new DataMonitor(A, this).tick();
+        tick(A);
 
         assertThat(state.data()).isEmpty();
         assertThat(reported).extracting(Diagnostic::what).containsExactly("the copies of disk cannot be checked");
 
         outcome = Outcome.OK;
-        new DataMonitor(A, this).tick();
+        tick(A);
         assertThat(reported).isEmpty();
     }
 
@@ -93,7 +99,7 @@ class DataMonitorTest implements StrictCheckPort {
                 .contains("has no dataCheck");
         assertThat(DataMonitor.refusal(state, kits(), outdate)).isEmpty();
 
-        new DataMonitor(A, this).tick();
+        tick(A);
         assertThat(DataMonitor.refusal(state, List.of(), outdate))
                 .as("while the kit-host restarts")
                 .isEmpty();

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class FencingMonitorTest implements StrictCheckPort {
@@ -38,7 +39,12 @@ class FencingMonitorTest implements StrictCheckPort {
     private List<Preflight.Finding> ownFindings = List.of();
     private long now;
     private Runnable meanwhile = () -> {};
-    private final FencingMonitor monitor = new FencingMonitor(A, Duration.ofHours(1), this, () -> now);
+    private final CheckScheduler scheduler = new CheckScheduler(() -> now, Runnable::run);
+
+    @BeforeEach
+    void schedule() {
+        scheduler.add(new FencingMonitor(A, Duration.ofHours(1), this));
+    }
 
     @Override
     public ClusterState state() {
@@ -87,18 +93,18 @@ class FencingMonitorTest implements StrictCheckPort {
     @Test
     void everyNodeIsCheckedAfterAChangeAndThenFromTimeToTime() throws InterruptedException {
         form();
-        monitor.tick();
+        scheduler.tick();
         assertThat(checked).isEmpty();
         set(FencingMode.AFTER);
-        monitor.tick();
-        monitor.tick();
+        scheduler.tick();
+        scheduler.tick();
         assertThat(checked).containsExactly(A, B);
         assertThat(reported()).isEmpty();
         set(FencingMode.BEFORE);
-        monitor.tick();
+        scheduler.tick();
         assertThat(checked).hasSize(4);
         now += Duration.ofHours(1).toNanos();
-        monitor.tick();
+        scheduler.tick();
         assertThat(checked).hasSize(6);
     }
 
@@ -107,12 +113,12 @@ class FencingMonitorTest implements StrictCheckPort {
         form();
         set(FencingMode.AFTER);
         outcome = Outcome.TRANSIENT;
-        monitor.tick();
+        scheduler.tick();
         assertThat(reported()).extracting(Diagnostic::severity).containsOnly(Severity.INFO);
         outcome = Outcome.OK;
         findings = List.of(new Preflight.Finding(Preflight.Severity.ERROR, "ec2:StopInstances", "denied", "allow it"));
         now += Duration.ofMinutes(5).toNanos();
-        monitor.tick();
+        scheduler.tick();
         assertThat(reported().getLast().sentence())
                 .isEqualTo("a could not shut b down: ec2:StopInstances: denied. Next: allow it");
     }
@@ -123,10 +129,10 @@ class FencingMonitorTest implements StrictCheckPort {
         set(FencingMode.AFTER);
         meanwhile = () -> set(FencingMode.BEFORE);
 
-        monitor.tick();
+        scheduler.tick();
         assertThat(Objects.requireNonNull(state.fencing()).checks()).isEmpty();
 
-        monitor.tick();
+        scheduler.tick();
         assertThat(reported()).isEmpty();
     }
 
@@ -135,13 +141,13 @@ class FencingMonitorTest implements StrictCheckPort {
         form();
         set(FencingMode.AFTER);
         ownFindings = List.of(new Preflight.Finding(Preflight.Severity.ERROR, "instance-id of a", "it is i-1", ""));
-        monitor.tick();
+        scheduler.tick();
         assertThat(FencedNodes.hasWrongTarget(state, A)).isTrue();
 
         findings = List.of(new Preflight.Finding(Preflight.Severity.ERROR, "vCenter", "does not answer", ""));
         ownFindings = findings;
         now += Duration.ofMinutes(5).toNanos();
-        monitor.tick();
+        scheduler.tick();
         assertThat(reported()).hasSize(2);
         assertThat(FencedNodes.hasWrongTarget(state, A)).isFalse();
     }

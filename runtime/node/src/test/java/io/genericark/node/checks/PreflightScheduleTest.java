@@ -25,10 +25,8 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Outcome;
-import io.genericark.rehearsal.RehearsalLog;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,13 +49,9 @@ class PreflightScheduleTest implements StrictCheckPort {
     private static final Preflight.Finding BUSY = finding(Preflight.Severity.UNKNOWN, "ec2:ReplaceRoute");
 
     private final List<Tag> examined = new ArrayList<>();
-    private final ReadinessScheduler monitor = new ReadinessScheduler(
-            new ReadinessChecks(B, this, Optional::empty),
-            new ReadinessScheduler.Schedule(
-                    HOUR, Optional.empty(), this::nanos, () -> Instant.EPOCH.atZone(ZoneOffset.UTC)),
-            RehearsalLog.EMPTY,
-            _ -> {},
-            Runnable::run);
+    private final CheckScheduler scheduler = new CheckScheduler(this::nanos, Runnable::run);
+    private final PreflightMonitor monitor =
+            new PreflightMonitor(new ReadinessChecks(B, this, Optional::empty), HOUR, () -> Instant.EPOCH, scheduler);
     private ClusterState state = ClusterState.EMPTY;
     private Outcome outcome = Outcome.OK;
     private List<Preflight.Finding> findings = List.of(FINE);
@@ -94,24 +88,24 @@ class PreflightScheduleTest implements StrictCheckPort {
 
     @Test
     void aResourceIsExaminedOnceInAnInterval() throws InterruptedException {
-        monitor.tick();
-        monitor.tick();
+        scheduler.tick();
+        scheduler.tick();
         pass(HOUR.minusSeconds(1));
-        monitor.tick();
+        scheduler.tick();
         assertThat(examined).containsExactly(VIP);
         pass(Duration.ofSeconds(1));
-        monitor.tick();
+        scheduler.tick();
         assertThat(examined).containsExactly(VIP, VIP);
     }
 
     @Test
     void aResourceThatWasChangedIsExaminedAtOnceAndOneThatWasRestoredIsNot() throws InterruptedException {
-        monitor.tick();
+        scheduler.tick();
         apply(new Command.Restore(VIP, null));
-        monitor.tick();
+        scheduler.tick();
         assertThat(examined).hasSize(1);
         apply(new Command.SetParameters(VIP, new TreeMap<>(Map.of("vip", "10.99.0.11"))));
-        monitor.tick();
+        scheduler.tick();
         assertThat(examined).hasSize(2);
     }
 
@@ -121,15 +115,15 @@ class PreflightScheduleTest implements StrictCheckPort {
         for (var tag : List.of(VIP, WEB)) {
             apply(new Command.Restore(tag, B));
         }
-        monitor.tick();
+        scheduler.tick();
         examined.clear();
 
         for (var tag : List.of(VIP, WEB)) {
             apply(new Command.Remove(tag));
             apply(new Command.Released(B, 1, state.placementOf(tag).epoch(), tag));
         }
-        monitor.tick();
-        monitor.tick();
+        scheduler.tick();
+        scheduler.tick();
 
         assertThat(examined).containsExactly(WEB);
     }
@@ -137,31 +131,31 @@ class PreflightScheduleTest implements StrictCheckPort {
     @Test
     void aResourceIsExaminedAtOnceWhenItsFilesComeToDifferAndWhenTheyAreEqualAgain() {
         create(WEB, "systemd:nginx", Map.of(A, 1, B, 2));
-        monitor.tick();
+        scheduler.tick();
         examined.clear();
 
         findings = List.of(DENIED);
         var masked = Diagnostic.note(FileProblems.title(WEB), Message.literal("nginx.service"), Message.EMPTY);
         apply(new Command.ReportNode(B, 1, List.of(masked), new TreeSet<>(), new TreeSet<>()));
-        monitor.tick();
-        monitor.tick();
+        scheduler.tick();
+        scheduler.tick();
         assertThat(examined).containsExactly(WEB);
         assertThat(state.preflights().of(WEB, B)).hasSize(1);
 
         findings = List.of(FINE);
         apply(new Command.ReportNode(B, 1, List.of(), new TreeSet<>(), new TreeSet<>()));
-        monitor.tick();
+        scheduler.tick();
         assertThat(state.preflights().of(WEB, B)).isEmpty();
     }
 
     @Test
     void whatIsWrongIsToldAndLookedAtAgainSooner() throws InterruptedException {
         findings = List.of(FINE, DENIED);
-        monitor.tick();
+        scheduler.tick();
         assertThat(problems()).containsExactly("ec2:ReplaceRoute");
         findings = List.of(FINE);
         pass(Duration.ofMinutes(5));
-        monitor.tick();
+        scheduler.tick();
         assertThat(problems()).isEmpty();
     }
 
@@ -169,10 +163,10 @@ class PreflightScheduleTest implements StrictCheckPort {
     void whatCouldNotBeToldIsToldLater() throws InterruptedException {
         findings = List.of(DENIED);
         hasQuorum = false;
-        monitor.tick();
+        scheduler.tick();
         assertThat(problems()).isEmpty();
         hasQuorum = true;
-        monitor.tick();
+        scheduler.tick();
         assertThat(examined).hasSize(1);
         assertThat(problems()).containsExactly("ec2:ReplaceRoute");
     }
@@ -180,7 +174,7 @@ class PreflightScheduleTest implements StrictCheckPort {
     @Test
     void whatIsNotKnownNowStaysAsItWasKnownLast() throws InterruptedException {
         findings = List.of(FINE, DENIED);
-        monitor.tick();
+        scheduler.tick();
         for (var unknown : List.of(List.of(FINE, BUSY), List.of(BUSY))) {
             findings = unknown;
             monitor.preflight(r -> true);
@@ -209,7 +203,7 @@ class PreflightScheduleTest implements StrictCheckPort {
     void aKitThatRefusesToExamineIsAProblem() throws InterruptedException {
         outcome = Outcome.DENIED;
         findings = List.of();
-        monitor.tick();
+        scheduler.tick();
         assertThat(problems()).containsExactly("its preflight failed");
     }
 
@@ -218,13 +212,13 @@ class PreflightScheduleTest implements StrictCheckPort {
         create(WEB, "web", Map.of(B, 1));
         create(new Tag("address"), "ocf:heartbeat:IPaddr2", Map.of(B, 1));
         create(new Tag("elsewhere"), "ec2-routetable", Map.of(A, 1));
-        monitor.tick();
+        scheduler.tick();
         assertThat(examined).containsExactlyInAnyOrder(VIP, WEB);
         apply(new Command.Depend(WEB, VIP));
         apply(new Command.Depend(VIP, new Tag("address")));
         pass(HOUR);
         examined.clear();
-        monitor.tick();
+        scheduler.tick();
         assertThat(examined).containsExactlyInAnyOrder(VIP, WEB);
 
         var disk = new Tag("disk");
@@ -235,7 +229,7 @@ class PreflightScheduleTest implements StrictCheckPort {
         apply(new Command.Depend(unit, disk));
         pass(HOUR);
         examined.clear();
-        monitor.tick();
+        scheduler.tick();
         assertThat(examined).containsExactlyInAnyOrder(VIP, unit);
     }
 
@@ -251,18 +245,18 @@ class PreflightScheduleTest implements StrictCheckPort {
         apply(new Command.Depend(WEB, anycast));
         apply(new Command.Depend(share, WEB));
         apply(new Command.Depend(front, share));
-        monitor.tick();
+        scheduler.tick();
         assertThat(examined).containsExactlyInAnyOrder(VIP, anycast, WEB, share);
     }
 
     @Test
     void aRestoreEndsAFindingAtOnceEvenIfTheNextPreflightTellsNothing() throws InterruptedException {
         findings = List.of(DENIED);
-        monitor.tick();
+        scheduler.tick();
         outcome = Outcome.CANCELLED;
         findings = List.of();
         serve(VIP, B);
-        monitor.tick();
+        scheduler.tick();
         assertThat(problems()).isEmpty();
     }
 
@@ -275,7 +269,7 @@ class PreflightScheduleTest implements StrictCheckPort {
         assertThat(state.preflights().of(agent, B)).hasSize(1);
         findings = List.of(FINE);
         pass(Duration.ofMinutes(5));
-        monitor.tick();
+        scheduler.tick();
         assertThat(state.preflights().of(agent, B)).isEmpty();
     }
 
@@ -292,11 +286,55 @@ class PreflightScheduleTest implements StrictCheckPort {
     void whatAChildProvidesMayBeMissingOnlyWhileAChildIsNotInServiceHere() throws InterruptedException {
         create(WEB, "web", Map.of(A, 1, B, 2));
         findings = List.of(finding(Preflight.Severity.DEPENDENT, "the directory"));
-        assertThat(severities(WEB)).containsExactly(Preflight.Severity.UNKNOWN);
+        assertThat(severities(WEB)).containsExactly(Preflight.Severity.ERROR);
         apply(new Command.Depend(WEB, VIP));
         assertThat(severities(WEB)).containsExactly(Preflight.Severity.OK);
         serve(VIP, B);
-        assertThat(severities(WEB)).containsExactly(Preflight.Severity.UNKNOWN);
+        assertThat(severities(WEB)).containsExactly(Preflight.Severity.ERROR);
+    }
+
+    @Test
+    void anAddressIsNoExcuseForAMissingFile() throws InterruptedException {
+        var address = new Tag("address");
+        create(WEB, "web", Map.of(A, 1, B, 2));
+        create(address, "ocf:heartbeat:IPaddr2", Map.of(A, 1, B, 2));
+        apply(new Command.Depend(WEB, address));
+        findings = List.of(finding(Preflight.Severity.ABSENT, "the program"));
+        assertThat(severities(WEB)).containsExactly(Preflight.Severity.ERROR);
+
+        var disk = new Tag("disk");
+        create(disk, "share", Map.of(A, 1, B, 2));
+        apply(new Command.Depend(WEB, disk));
+        assertThat(severities(WEB)).containsExactly(Preflight.Severity.OK);
+    }
+
+    @Test
+    void aLackEndsAtOnceWhenTheResourceGetsAChildThatMayProvideIt() {
+        create(WEB, "share", Map.of(A, 1, B, 2));
+        findings = List.of(finding(Preflight.Severity.DEPENDENT, "the directory"));
+        scheduler.tick();
+        assertThat(state.preflights().of(WEB, B)).hasSize(1);
+
+        apply(new Command.Depend(WEB, VIP));
+        scheduler.tick();
+
+        assertThat(state.preflights().of(WEB, B)).isEmpty();
+    }
+
+    @Test
+    void aStandbyRepeatsEveryThreeMinutesWhatAsksOnlyItsMachine() {
+        var own = new Tag("own");
+        create(WEB, "systemd:nginx", Map.of(A, 1, B, 2));
+        create(own, "systemd:cron", Map.of(B, 1));
+        apply(new Command.Restore(own, B));
+        scheduler.tick();
+        examined.clear();
+
+        pass(Duration.ofMinutes(3));
+        scheduler.tick();
+        scheduler.tick();
+
+        assertThat(examined).containsExactly(WEB);
     }
 
     private List<Preflight.Severity> severities(Tag tag) throws InterruptedException {

@@ -58,6 +58,8 @@ class RehearsalScheduleTest implements StrictCheckPort {
     private final Set<KitAction> cancelledOnce = new TreeSet<>();
     private final Set<KitAction> waitsForRepair = new HashSet<>();
     private RehearsalLog stored = RehearsalLog.EMPTY;
+    private CheckScheduler checks = new CheckScheduler(this::nanos, tasks::add);
+    private Optional<PreflightMonitor> preflights = Optional.empty();
 
     @BeforeEach
     void form() {
@@ -74,11 +76,17 @@ class RehearsalScheduleTest implements StrictCheckPort {
         state = applied.state();
     }
 
-    private ReadinessScheduler scheduler(Optional<LocalTime> nightly) {
-        var schedule = new ReadinessScheduler.Schedule(
-                Duration.ofHours(1), nightly, () -> TimeUnit.SECONDS.toNanos(now.toEpochSecond()), () -> now);
-        return new ReadinessScheduler(
-                new ReadinessChecks(A, this, Optional::empty), schedule, stored, log -> stored = log, tasks::add);
+    /** The checks of a node that has just started. */
+    private RehearsalMonitor scheduler(Optional<LocalTime> nightly) {
+        checks = new CheckScheduler(this::nanos, tasks::add);
+        var readiness = new ReadinessChecks(A, this, Optional::empty);
+        preflights = Optional.of(new PreflightMonitor(readiness, Duration.ofHours(1), () -> now.toInstant(), checks));
+        var schedule = new RehearsalMonitor.Schedule(CheckScheduler.AGAIN, nightly, () -> now);
+        return new RehearsalMonitor(readiness, preflights.get(), schedule, stored, log -> stored = log, checks);
+    }
+
+    private long nanos() {
+        return TimeUnit.SECONDS.toNanos(now.toEpochSecond());
     }
 
     @Override
@@ -131,15 +139,15 @@ class RehearsalScheduleTest implements StrictCheckPort {
         }
     }
 
-    private void pass(ReadinessScheduler scheduler, Duration time) {
+    private void pass(Duration time) {
         for (var end = now.plus(time); now.isBefore(end); ) {
             now = now.plusMinutes(1);
-            scheduler.tick();
+            checks.tick();
             work();
         }
     }
 
-    private void rehearse(ReadinessScheduler scheduler, Diagnostic... problems) {
+    private void rehearse(RehearsalMonitor scheduler, Diagnostic... problems) {
         found = List.of(problems);
         scheduler.rehearse(Set.of(VIP));
         work();
@@ -147,7 +155,8 @@ class RehearsalScheduleTest implements StrictCheckPort {
 
     @Test
     void ownResourcesAreRehearsedOnceEachNightEvenIfTheClockSkipsThatHour() {
-        pass(scheduler(Optional.of(LocalTime.of(2, 30))), Duration.ofDays(2));
+        scheduler(Optional.of(LocalTime.of(2, 30)));
+        pass(Duration.ofDays(2));
 
         assertThat(rehearsed).containsExactly("vip 2027-03-28T03:30", "vip 2027-03-29T02:30");
     }
@@ -156,7 +165,8 @@ class RehearsalScheduleTest implements StrictCheckPort {
     void anHourThatTheClockRepeatsHasOneRehearsal() {
         now = ZonedDateTime.parse("2027-10-30T12:00+02:00[Europe/Berlin]");
 
-        pass(scheduler(Optional.of(LocalTime.of(2, 30))), Duration.ofDays(1));
+        scheduler(Optional.of(LocalTime.of(2, 30)));
+        pass(Duration.ofDays(1));
 
         assertThat(rehearsed).containsExactly("vip 2027-10-31T02:30");
     }
@@ -186,7 +196,7 @@ class RehearsalScheduleTest implements StrictCheckPort {
                         "the rehearsal of vip got worse: rtb-1 has no route: deleted. Next: aws ec2 create-route");
 
         found = List.of();
-        pass(restarted, Duration.ofDays(1));
+        pass(Duration.ofDays(1));
         assertThat(restarted.problems()).isEmpty();
         assertThat(rehearsed).hasSize(3).last().isEqualTo("vip 2027-03-27T12:01");
     }
@@ -220,7 +230,7 @@ class RehearsalScheduleTest implements StrictCheckPort {
                 .containsExactly("the rehearsal of vip says that a restore would fail: ReplaceRoute is denied");
 
         found = List.of();
-        pass(scheduler, Duration.ofMinutes(10));
+        pass(Duration.ofMinutes(10));
         assertThat(scheduler.problems()).isEmpty();
     }
 
@@ -262,8 +272,8 @@ class RehearsalScheduleTest implements StrictCheckPort {
         rehearsed.clear();
 
         for (int minute = 0; minute < 12; minute++) {
-            scheduler.preflight(_ -> true);
-            pass(scheduler, Duration.ofMinutes(1));
+            preflights.orElseThrow().preflight(_ -> true);
+            pass(Duration.ofMinutes(1));
         }
 
         assertThat(rehearsed).containsExactly("vip 2027-03-27T12:05", "vip 2027-03-27T12:10");

@@ -44,6 +44,14 @@ class StandbyMonitorTest implements StrictCheckPort {
     private final List<Tag> checked = new ArrayList<>();
     private final List<Tag> preflights = new ArrayList<>();
     private final StandbyMonitor monitor = new StandbyMonitor(B, MINUTE, this, () -> nanos(), preflights::add);
+    private final CheckScheduler scheduler = scheduling(monitor);
+
+    private CheckScheduler scheduling(StandbyMonitor check) {
+        var made = new CheckScheduler(this::nanos, Runnable::run);
+        made.add(check);
+        return made;
+    }
+
     private ClusterState state = ClusterState.EMPTY;
     private Outcome outcome = Outcome.OK;
     private Outcome health = Outcome.UNKNOWN;
@@ -64,7 +72,7 @@ class StandbyMonitorTest implements StrictCheckPort {
     @Test
     void whatRunsHereIsReportedWithTheCommandThatStopsIt() throws InterruptedException {
         settle();
-        monitor.tick();
+        scheduler.tick();
 
         assertThat(monitor.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.on(B).text())
@@ -74,7 +82,7 @@ class StandbyMonitorTest implements StrictCheckPort {
 
         findings = List.of();
         pass(MINUTE.multipliedBy(2));
-        monitor.tick();
+        scheduler.tick();
         assertThat(monitor.problems()).isEmpty();
     }
 
@@ -84,45 +92,45 @@ class StandbyMonitorTest implements StrictCheckPort {
         create(disk, "mount", Map.of(A, 1, B, 2));
         findings = List.of();
         settle();
-        monitor.tick();
+        scheduler.tick();
         assertThat(preflights).isEmpty();
 
         outcome = Outcome.UNKNOWN;
         for (var i = 0; i < 2; i++) {
             pass(MINUTE.multipliedBy(2));
-            monitor.tick();
+            scheduler.tick();
         }
         assertThat(preflights).containsExactly(disk);
         assertThat(monitor.strays()).isEmpty();
 
         outcome = Outcome.OK;
         pass(MINUTE.multipliedBy(2));
-        monitor.tick();
+        scheduler.tick();
         assertThat(preflights).containsExactly(disk, disk);
     }
 
     @Test
     void aResourceIsCheckedAboutOnceInAnInterval() throws InterruptedException {
         settle();
-        monitor.tick();
+        scheduler.tick();
         pass(MINUTE.dividedBy(2));
-        monitor.tick();
+        scheduler.tick();
         assertThat(checked).containsExactly(APP);
         pass(MINUTE);
-        monitor.tick();
+        scheduler.tick();
         assertThat(checked).containsExactly(APP, APP);
     }
 
     @Test
     void aHierarchyThatMovesIsLeftAlone() throws InterruptedException {
-        monitor.tick();
+        scheduler.tick();
         pass(SETTLED.minusSeconds(1));
-        monitor.tick();
+        scheduler.tick();
         assertThat(checked).isEmpty();
 
         settle();
         meanwhile = () -> apply(new Command.Switchover(APP, B, "test"));
-        monitor.tick();
+        scheduler.tick();
         assertThat(checked).containsExactly(APP);
         assertThat(monitor.problems()).isEmpty();
         assertThat(state.placementOf(APP).phase()).isEqualTo(Phase.RELEASING);
@@ -136,7 +144,7 @@ class StandbyMonitorTest implements StrictCheckPort {
         apply(new Command.SetMonitoring(APP, Monitoring.MAINTENANCE));
         settle();
 
-        monitor.tick();
+        scheduler.tick();
 
         assertThat(checked).isEmpty();
     }
@@ -148,7 +156,7 @@ class StandbyMonitorTest implements StrictCheckPort {
         create(new Tag("old"), "old", Map.of(A, 1, B, 2));
         settle();
 
-        monitor.tick();
+        scheduler.tick();
 
         assertThat(checked).containsExactly(APP, new Tag("disk"), new Tag("web"));
         assertThat(monitor.problems())
@@ -164,12 +172,12 @@ class StandbyMonitorTest implements StrictCheckPort {
     @Test
     void whatIsNotKnownNowStaysAsItWasKnownLast() throws InterruptedException {
         settle();
-        monitor.tick();
+        scheduler.tick();
         outcome = Outcome.CANCELLED;
         findings = List.of();
         pass(MINUTE.multipliedBy(2));
 
-        monitor.tick();
+        scheduler.tick();
 
         assertThat(checked).hasSize(2);
         assertThat(monitor.problems()).hasSize(1);
@@ -179,16 +187,16 @@ class StandbyMonitorTest implements StrictCheckPort {
     @Test
     void aProblemStaysTheSameWhileTheOwnerChanges() throws InterruptedException {
         settle();
-        monitor.tick();
+        scheduler.tick();
         var found = monitor.problems();
 
         apply(new Command.Remove(APP));
         apply(new Command.Released(A, 1, state.placementOf(APP).epoch(), APP));
-        monitor.forgetUnwatched();
-        monitor.tick();
+        monitor.settle();
+        scheduler.tick();
         assertThat(monitor.problems()).hasSize(1).isEqualTo(found);
         pass(SETTLED);
-        monitor.tick();
+        scheduler.tick();
 
         assertThat(checked).hasSize(2);
         assertThat(monitor.problems()).isEqualTo(found);
@@ -198,13 +206,13 @@ class StandbyMonitorTest implements StrictCheckPort {
     @Test
     void itEndsWhenThisNodeHasTakenTheResourceOver() throws InterruptedException {
         settle();
-        monitor.tick();
+        scheduler.tick();
         apply(new Command.Switchover(APP, B, "test"));
         apply(new Command.Released(A, 1, state.placementOf(APP).epoch(), APP));
         assertThat(monitor.problems()).hasSize(1);
 
         apply(new Command.Report(B, 1, state.placementOf(APP).epoch(), APP, ResourceState.ISP, ""));
-        monitor.forgetUnwatched();
+        monitor.settle();
         apply(new Command.Switchover(APP, A, "test"));
         apply(new Command.Released(B, 1, state.placementOf(APP).epoch(), APP));
 
@@ -215,16 +223,17 @@ class StandbyMonitorTest implements StrictCheckPort {
     @Test
     void itOutlastsARestartOfThisNodeUntilTheNextCheck() throws InterruptedException {
         settle();
-        monitor.tick();
+        scheduler.tick();
         apply(new Command.ReportNode(B, 1, monitor.problems()));
 
         var restarted = new StandbyMonitor(B, MINUTE, this, this::nanos, preflights::add);
-        restarted.tick();
+        var again = scheduling(restarted);
+        again.tick();
         assertThat(restarted.problems()).hasSize(1).isEqualTo(monitor.problems());
 
         findings = List.of();
         pass(SETTLED);
-        restarted.tick();
+        again.tick();
         assertThat(restarted.problems()).isEmpty();
     }
 
@@ -236,7 +245,7 @@ class StandbyMonitorTest implements StrictCheckPort {
         findings = List.of(new Preflight.Finding(Preflight.Severity.ERROR, "r0 is down", "", "drbdadm up r0"));
         health = Outcome.FAILED;
         settle();
-        monitor.tick();
+        scheduler.tick();
 
         assertThat(monitor.problems())
                 .extracting(problem -> problem.on(B).text())
@@ -245,12 +254,12 @@ class StandbyMonitorTest implements StrictCheckPort {
 
         health = Outcome.HEALTHY; // it is primary
         pass(MINUTE.multipliedBy(2));
-        monitor.tick();
+        scheduler.tick();
         assertThat(monitor.strays()).contains(disk);
     }
 
     private void settle() throws InterruptedException {
-        monitor.tick();
+        scheduler.tick();
         pass(SETTLED);
     }
 

@@ -80,7 +80,8 @@ class UnconfirmedRemovesTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                Optional.of(seen));
+                Optional.of(seen),
+                Optional.empty());
     }
 
     private void finish(Action action, FromHost.Finished answer) {

@@ -9,6 +9,7 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.diff.FileListing;
 import io.genericark.keys.ClusterKey;
+import io.genericark.node.checks.CheckScheduler;
 import io.genericark.process.FileStatus;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,6 +47,7 @@ final class FakeNode implements DiffPort, Disk {
     Function<AdminRequest.LastFiles, AdminReply> peer = _ -> new AdminReply.Pending();
     DiffMonitor monitor;
     private final Supplier<ClusterState> state;
+    private CheckScheduler scheduler = new CheckScheduler(this::nanoTime, Runnable::run);
     private long nanos;
 
     FakeNode(NodeId id, Path root, Supplier<ClusterState> state) {
@@ -57,12 +59,15 @@ final class FakeNode implements DiffPort, Disk {
 
     /** @param patience after which a call of the disk counts as hung */
     DiffMonitor start(Duration patience) {
-        return new DiffMonitor(id, this, new FileListings(id, this, new WatchedDisk(this, patience)), INTERVAL);
+        var started = new DiffMonitor(id, this, new FileListings(id, this, new WatchedDisk(this, patience)), INTERVAL);
+        scheduler = new CheckScheduler(this::nanoTime, Runnable::run);
+        scheduler.add(started);
+        return started;
     }
 
     void pass(Duration time) throws InterruptedException {
         nanos += time.toNanos();
-        monitor.tick();
+        scheduler.tick();
     }
 
     Path file(String path) {

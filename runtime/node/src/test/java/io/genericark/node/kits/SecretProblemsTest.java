@@ -45,7 +45,7 @@ class SecretProblemsTest {
             assertThat(problem.what())
                     .isEqualTo(
                             "db cannot be restored: parameter password has no value, because secret 'pg' cannot be used");
-            assertThat(problem.next()).contains("create it on this node");
+            assertThat(problem.next()).contains("ark secret set pg");
         });
         assertThat(SecretProblems.of(state, B, secrets)).isEmpty();
 

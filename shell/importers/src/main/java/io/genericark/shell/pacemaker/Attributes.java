@@ -31,7 +31,7 @@ record Attributes(List<Entry> entries, Consumer<Pair> undecided) {
         }
 
         String text() {
-            return Passwords.shown(name, value);
+            return ImportedPasswords.shown(name, value);
         }
     }
 

@@ -127,7 +127,7 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
                 arguments.putIfAbsent("disable_timeout", "true");
             }
             var id = target.device().element().id();
-            arguments.replaceAll((name, value) -> Passwords.isSecret(name, value)
+            arguments.replaceAll((name, value) -> ImportedPasswords.isSecret(name, value)
                     ? "secret:"
                             + secrets.computeIfAbsent(
                                     value.equals("lrm://") ? id + name : value, _ -> secret(target.device(), name))

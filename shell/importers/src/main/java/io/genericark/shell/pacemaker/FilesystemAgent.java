@@ -83,13 +83,14 @@ final class FilesystemAgent {
         var name = isOnDisk() || NFS.contains(type) || type.equals(BIND)
                 ? values.keySet().stream().filter(each -> !isKept(each)).reduce((_, last) -> last)
                 : Optional.of("fstype");
-        return name.map(each -> "the kit filesystem has nothing equivalent to " + Passwords.shown(each, value(each)));
+        return name.map(
+                each -> "the kit filesystem has nothing equivalent to " + ImportedPasswords.shown(each, value(each)));
     }
 
     /** Whether the kit can do what this parameter asks for. */
     private boolean isKept(String name) {
         var value = value(name);
-        return !Passwords.isSecret(name, value)
+        return !ImportedPasswords.isSecret(name, value)
                 && switch (name) {
                     case "device" -> !isOnDisk() || device().matches("(/dev/|(PART)?(UUID|LABEL)=).+");
                     case "directory" -> value.matches("/+[^/].*");

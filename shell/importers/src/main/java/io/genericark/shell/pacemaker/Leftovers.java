@@ -95,7 +95,7 @@ final class Leftovers {
                 KnownNames.of(name, value),
                 scope,
                 element.line(),
-                Passwords.shown(name, value) + " of " + element.get("id", element.name()));
+                ImportedPasswords.shown(name, value) + " of " + element.get("id", element.name()));
     }
 
     /** A parameter forbids nothing. Its value may be a password. */

@@ -155,6 +155,7 @@ final class InMemoryCluster implements NodeAccess.Transport {
                     AdminRequest.Inspect _,
                     AdminRequest.Examine _,
                     AdminRequest.Fence _,
+                    AdminRequest.SetSecret _,
                     AdminRequest.FormCluster _,
                     AdminRequest.PlanRecovery _,
                     AdminRequest.RecoverCluster _,

@@ -164,6 +164,11 @@ public final class CommandSubmitter {
         return finish("done", new Answer(0, List.of(), Optional.empty()), text);
     }
 
+    /** Fails if the cluster has refused what the node has submitted for a request. */
+    public void requireAccepted(SubmitResult outcome) {
+        var _ = answer(outcome);
+    }
+
     /** Says that no command is needed. */
     public int unchanged(String why) {
         var answer = new Answer(0, List.of(), Optional.of(Message.dynamic(why)));

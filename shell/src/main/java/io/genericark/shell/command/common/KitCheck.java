@@ -14,10 +14,10 @@ import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.kitclient.protocol.AgentParameters;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kitclient.protocol.RetiredParameters;
-import io.genericark.kitclient.secrets.SecretParameters;
 import io.genericark.process.Platform;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
+import io.genericark.text.Passwords;
 import java.io.File;
 import java.util.Arrays;
 import java.util.Collection;
@@ -153,7 +153,7 @@ public final class KitCheck {
      * "no"; a kit checks its own.
      */
     static Optional<String> problem(Parameter parameter, String text) {
-        if (SecretParameters.secretIn(text).isPresent()) {
+        if (Passwords.secretIn(text).isPresent()) {
             return Optional.empty();
         }
         return Arrays.stream(ParameterType.values())

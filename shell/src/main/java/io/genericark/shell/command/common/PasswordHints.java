@@ -1,12 +1,11 @@
 package io.genericark.shell.command.common;
 
 import io.genericark.core.Tag;
-import io.genericark.kitclient.secrets.SecretParameters;
-import io.genericark.text.PasswordNames;
+import io.genericark.text.Passwords;
 import java.util.List;
 import java.util.Map;
 
-/** Hints for parameters that should be secrets, because everyone with read access to the cluster can see them. Pure. */
+/** Hints for parameters that should be secrets, because the cluster's log, its exports and its backups have them in clear text. Pure. */
 public final class PasswordHints {
     private PasswordHints() {}
 
@@ -22,15 +21,11 @@ public final class PasswordHints {
 
     private static List<String> hints(String command, Map<String, String> parameters) {
         return parameters.entrySet().stream()
-                .filter(each -> isPassword(each.getKey()) || each.getValue().startsWith("secret:"))
-                .filter(each -> !each.getValue().isEmpty()
-                        && SecretParameters.secretIn(each.getValue()).isEmpty())
+                .filter(each -> !Passwords.in(each.getKey(), each.getValue()).isEmpty()
+                        || (each.getValue().startsWith("secret:")
+                                && Passwords.secretIn(each.getValue()).isEmpty()))
                 .map(each -> hint(command, each.getKey(), each.getValue()))
                 .toList();
-    }
-
-    public static boolean isPassword(String name) {
-        return PasswordNames.isPassword(name);
     }
 
     private static String hint(String command, String name, String value) {
@@ -39,8 +34,7 @@ public final class PasswordHints {
                         + " is used literally, because what follows 'secret:' is not the name of a secret (letters,"
                         + " digits, '.', '_' and '-')"
                 : "note: " + name
-                        + " is stored in clear text, and everyone with read access to the cluster can see it. Next: put"
-                        + " it into a file of ark.kits.secrets-dir on each node, then " + command + " " + name
-                        + "=secret:FILE";
+                        + " has a password, which the cluster's log, exports and backups keep in clear text. Next: ark"
+                        + " secret set NAME; then " + command + " " + name + "=secret:NAME";
     }
 }

@@ -10,17 +10,16 @@ import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.NodeRole;
-import io.genericark.kitclient.secrets.SecretParameters;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Dialogue;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.Lookup;
-import io.genericark.shell.command.common.PasswordHints;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.render.KitText;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Names;
+import io.genericark.text.Passwords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -158,9 +157,9 @@ final class ResourceWizard {
     private void parameter(Kit kit, Parameter parameter, Map<String, String> given) {
         var name = parameter.name();
         dialogue.explain(Message.of("{} ({})", name, KitCheck.help(parameter)));
-        if (PasswordHints.isPassword(name)) {
+        if (Passwords.isPassword(name)) {
             ark.printErr(
-                    "To keep it out of the cluster's state, put it into ark.kits.secrets-dir on each node, and answer secret:FILE");
+                    "To keep it out of the cluster's state, store it with ark secret set NAME, and answer secret:NAME");
         }
         // an agent may not use the default that it documents, so that value counts if it is typed
         var byDefault = parameter.advisory() ? "" : parameter.defaultText();
@@ -180,7 +179,7 @@ final class ResourceWizard {
             var choices = parameter.choices();
             if (!choices.isEmpty()
                     && !choices.contains(text)
-                    && SecretParameters.secretIn(text).isEmpty()) {
+                    && Passwords.secretIn(text).isEmpty()) {
                 refuse(Message.of("choose one of: {}", String.join(", ", choices)));
             }
         }

@@ -41,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Runs the checks of the AWS kits and reads the store, without a node, and measures their calls. Changes nothing. For one thread; blocks. */
@@ -173,7 +174,8 @@ final class AwsTrial {
         var warm = run(host, check, check.timeoutMillis(), timing.longestCallMillis(), log);
         var result = warm.result();
         var findings = result.findings().stream()
-                .map(it -> it.severity() == Severity.HELD || it.severity() == Severity.DEPENDENT
+                .map(it -> Set.of(Severity.HELD, Severity.DEPENDENT, Severity.ABSENT)
+                                .contains(it.severity())
                         ? new Finding(Severity.UNKNOWN, it.what(), it.why(), it.next())
                         : it)
                 .toList();

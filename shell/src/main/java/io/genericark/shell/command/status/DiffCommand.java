@@ -11,6 +11,7 @@ import io.genericark.diff.FileListing;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
+import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.RemoteChecks;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
@@ -21,9 +22,11 @@ import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.DiffView;
 import io.genericark.text.Printable;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -36,14 +39,64 @@ public final class DiffCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
 
+    @Option(
+            names = "--copy",
+            description =
+                    "copy the files that differ from the owner, with owner and mode, and keep what is replaced; asks first")
+    private boolean copy;
+
+    @Option(
+            names = "--plan",
+            description = "with --copy: only show what would happen; exit code 10 if anything would change")
+    private boolean plan;
+
+    @Option(names = "--yes", description = "with --copy: do not ask")
+    private boolean yes;
+
     @Override
     public Integer call() throws InterruptedException {
+        if (!copy) {
+            allowOnly("ark diff without --copy", "TAG");
+            return show();
+        }
+        var snapshot = snapshot();
+        Plans.requireQuorum(snapshot);
+        var copies = new FileCopies(ark());
+        for (var resource : members(snapshot)) {
+            copies.add(snapshot.state(), resource, scan(resource).answers());
+        }
+        if (plan) {
+            print(
+                    () -> copies.isEmpty() ? translate("nothing to copy") + "\n" : copies.text(),
+                    copies::json,
+                    copies::paths);
+            return (copies.isEmpty() ? Exit.OK : Exit.HAS_CHANGES).code();
+        }
+        if (!copies.isEmpty()) {
+            ark().console().printErr(copies.text().stripTrailing());
+            if (!yes && !ark().console().confirms("Continue?")) {
+                throw Exit.FAILED.failure("nothing was done");
+            }
+        }
+        var isComplete = copies.carryOut();
+        var code = show();
+        return isComplete ? code : Exit.FAILED.code();
+    }
+
+    private List<Resource> members(ClusterSnapshot snapshot) {
+        return Hierarchies.of(snapshot.state(), Lookup.resource(snapshot, tag).tag()).members().stream()
+                .map(member -> Lookup.resource(snapshot, member))
+                .toList();
+    }
+
+    private int show() throws InterruptedException {
         var snapshot = snapshot();
         var views = new ArrayList<DiffView>();
-        for (var member : Hierarchies.of(
-                        snapshot.state(), Lookup.resource(snapshot, tag).tag())
-                .members()) {
-            views.add(compare(snapshot, Lookup.resource(snapshot, member)));
+        for (var resource : members(snapshot)) {
+            var found = scan(resource);
+            var missing = new TreeMap<NodeId, Message>();
+            found.missing().forEach((node, failure) -> missing.put(node, failure.message()));
+            views.add(DiffView.of(snapshot.state(), resource, found.answers(), missing));
         }
         var view = DiffView.joined(views);
         print(
@@ -56,16 +109,9 @@ public final class DiffCommand extends Subcommand implements Callable<Integer> {
         return view.meetsPolicy() ? Exit.OK.code() : Exit.DEGRADED.code();
     }
 
-    private DiffView compare(ClusterSnapshot snapshot, Resource resource) throws InterruptedException {
-        var found = EachNode.ask(resource.priorities().keySet(), node -> scan(node, resource.tag()));
-        var missing = new TreeMap<NodeId, Message>();
-        found.missing().forEach((node, failure) -> {
-            if (failure.exit() == Exit.NOT_PERMITTED) {
-                throw failure;
-            }
-            missing.put(node, failure.message());
-        });
-        return DiffView.of(snapshot.state(), resource, found.answers(), missing);
+    private EachNode<FileListing> scan(Resource resource) throws InterruptedException {
+        return EachNode.ask(resource.priorities().keySet(), node -> scan(node, resource.tag()))
+                .permitted();
     }
 
     private FileListing scan(NodeId node, Tag member) {

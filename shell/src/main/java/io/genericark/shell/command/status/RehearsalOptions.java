@@ -67,12 +67,7 @@ final class RehearsalOptions {
         var rehearsals = new NodeRehearsals(ark, timeout);
         var found = EachNode.ask(nodes, node -> last || accept ? stored(ark, node, tags) : rehearsals.run(node, tags));
         var missing = new TreeMap<NodeId, Message>();
-        found.missing().forEach((node, failure) -> {
-            if (failure.exit() == Exit.NOT_PERMITTED) {
-                throw failure;
-            }
-            missing.put(node, failure.message());
-        });
+        found.permitted().missing().forEach((node, failure) -> missing.put(node, failure.message()));
         var view = RehearsalView.of(snapshot.state(), hierarchies, found.answers(), missing);
         ark.print(
                 () -> ark.banner(snapshot) + RehearsalText.of(view, snapshot.nowMillis(), ark.page()),

@@ -7,6 +7,7 @@ import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.CheckAfterRemove;
+import io.genericark.core.resource.DataOrigin;
 import io.genericark.core.resource.KitMismatch;
 import io.genericark.core.resource.LocalRecovery;
 import io.genericark.core.resource.Policy;
@@ -50,7 +51,7 @@ public final class PolicyTable {
 
                             Silence counts as [unanswered](#unanswered). A refused connection, another status or another exit code is a
                             [failure](#failures). An unknown host or command is only a warning.
-                            Only administrators can set a probe, but every role can read it, so let a command read its password from a file."""),
+                            Only administrators can set a probe. Every role can read it, apart from the passwords that ark recognizes."""),
                     new Row<>("failures", PolicyType.count("1"), Policy::failuresToAct, Policy::withFailuresToAct, """
             How many checks in a row must fail before the node acts.
             With `failures=3` and `check-interval=10s`, the node tolerates two failed checks and acts on the third, about
@@ -183,6 +184,10 @@ public final class PolicyTable {
             How often the node runs the kit's slower, more thorough `deepCheck`.
             A deep check that finds the resource not in service counts towards [`failures`](#failures). Any other finding is
             a warning. With `off`, only `ark resource check TAG --deep` runs a deep check."""),
+                    new Row<>("data-origin", PolicyType.oneOf(DataOrigin.class), Policy::data, Policy::withData, """
+                            On which data the resource may start, if its kit declares a data directory.
+                            - `latest`: only on the data that its last owner wrote. See [A database starts only on its own data](../operate/data.md#a-database-starts-only-on-its-own-data).
+                            - `any`: on whatever its node has. Use it for a cache, of which each node keeps its own copy."""),
                     new Row<>(
                             "compare",
                             PolicyType.PATHS,

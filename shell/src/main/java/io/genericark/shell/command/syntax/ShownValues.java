@@ -4,9 +4,8 @@ import io.genericark.core.placement.Colocation;
 import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.Policy;
-import io.genericark.kitclient.secrets.SecretParameters;
-import io.genericark.shell.command.common.PasswordHints;
 import io.genericark.shell.definition.Wording;
+import io.genericark.text.Passwords;
 import java.util.Map;
 
 /** Values as a plan shows them: policies as they are typed, and no passwords. */
@@ -35,13 +34,13 @@ public final class ShownValues implements Wording {
 
     @Override
     public String value(String parameter, String value) {
-        return isHidden(parameter, value) ? "(not shown)" : value.replaceAll("\\R", " ");
+        return Passwords.withheld(parameter, value)
+                .replace(Passwords.WITHHELD, "(not shown)")
+                .replaceAll("\\R", " ");
     }
 
-    /** Whether the value is a password, and not the name of a secret. */
+    /** Whether the value has a password in clear text. */
     public static boolean isHidden(String parameter, String value) {
-        return PasswordHints.isPassword(parameter)
-                && !value.isEmpty()
-                && SecretParameters.secretIn(value).isEmpty();
+        return !Passwords.in(parameter, value).isEmpty();
     }
 }

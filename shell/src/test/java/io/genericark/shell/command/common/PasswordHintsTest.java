@@ -16,7 +16,7 @@ class PasswordHintsTest {
         assertThat(PasswordHints.of(DB, Map.of(name, value)))
                 .singleElement()
                 .asString()
-                .contains(name + " is stored in clear", "ark resource set db " + name + "=secret:FILE");
+                .contains(name + " has a password", "ark resource set db " + name + "=secret:NAME");
     }
 
     @ParameterizedTest

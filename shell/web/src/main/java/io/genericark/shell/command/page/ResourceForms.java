@@ -5,11 +5,11 @@ import io.genericark.admin.AdminReply.Parameter;
 import io.genericark.core.Message;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
-import io.genericark.shell.command.common.PasswordHints;
 import io.genericark.shell.command.syntax.PolicyGroup;
 import io.genericark.shell.command.syntax.PolicyTable;
 import io.genericark.shell.command.syntax.ShownValues;
 import io.genericark.shell.ui.Form;
+import io.genericark.text.Passwords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -63,7 +63,7 @@ public final class ResourceForms {
                 parameter.name(),
                 parameter.type().toLowerCase(Locale.ROOT).replace('_', ' '),
                 parameter.mustBeGiven(),
-                PasswordHints.isPassword(parameter.name()),
+                Passwords.isPassword(parameter.name()),
                 parameter.defaultText(),
                 Message.dynamic(parameter.help()),
                 parameter.choices());

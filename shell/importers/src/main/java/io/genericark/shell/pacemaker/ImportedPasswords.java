@@ -1,15 +1,15 @@
 package io.genericark.shell.pacemaker;
 
-import io.genericark.text.PasswordNames;
+import io.genericark.text.Passwords;
 
 /** Keeps the passwords and keys of a CIB out of the translation. Pure. */
-final class Passwords {
+final class ImportedPasswords {
 
-    private Passwords() {}
+    private ImportedPasswords() {}
 
     /** {@code lrm://} is what cibsecret leaves in place of a value. */
     static boolean isSecret(String name, String value) {
-        return PasswordNames.isPassword(name) || value.equals("lrm://");
+        return Passwords.isPassword(name) || value.equals("lrm://");
     }
 
     /** A pair as a comment may show it. */
