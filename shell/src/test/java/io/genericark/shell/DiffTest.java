@@ -141,6 +141,9 @@ class DiffTest extends WithWebService {
                     .as(line)
                     .contains("note: on node-b, the files of web differ: /etc/web.conf. Next: ark diff web [ARK2130]");
         }
+        assertThat(ark("status").out())
+                .containsPattern("\nweb .* protection unknown\n")
+                .containsOnlyOnce("the files of web differ");
         assertThat(ark("status").code()).isEqualTo(status);
         assertThat(ark("doctor --deep").code()).isEqualTo(rehearsed);
 

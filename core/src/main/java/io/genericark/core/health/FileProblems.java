@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The problem with which a standby reports that its files differ from the owner's. It is only shown, and decides nothing. Pure. */
+/** The problem with which a standby reports that its files differ from the owner's. It leaves the protection unknown, and decides no placement. Pure. */
 public final class FileProblems {
     private FileProblems() {}
 

@@ -2,6 +2,7 @@ package io.genericark.core.protection;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.advice.Advice;
@@ -9,6 +10,8 @@ import io.genericark.core.advice.Remedies;
 import io.genericark.core.forecast.LossForecast;
 import io.genericark.core.health.StandbyProblems;
 import io.genericark.core.protection.Protection.NotProtected;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.rules.releases.FencedNodes;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares what a {@link LossForecast} takes for granted with what the nodes have reported: that the others reach each other and the store,
- * that they can shut the lost node down, and that a node has the kits that it has not listed yet.
+ * that they can shut the lost node down, that a node has the kits that it has not listed yet, and that its files are the same.
  */
 final class Assumptions {
     private Assumptions() {}
@@ -117,6 +120,22 @@ final class Assumptions {
         return LossForecast.survivors(state, owner).stream()
                 .map(state::node)
                 .filter(node -> node.role() == NodeRole.VOTER);
+    }
+
+    /**
+     * Only the operator knows whether a standby with other files or another kit runs the same service. The kits that an upgrade of ark has
+     * changed do.
+     */
+    static Optional<Protection> difference(ClusterState state, Hierarchy hierarchy, NodeId standby) {
+        var kits = KitCompatibility.of(state, hierarchy, standby);
+        if (kits.fit() == KitCompatibility.Fit.DIFFERS && kits.upgrade().isEmpty()) {
+            return Optional.of(new Protection.Unknown(
+                    Message.of("{}: {}", standby, kits.problem()), Advice.inWords(kits.remedy())));
+        }
+        return NodeFindings.reported(state, hierarchy, standby, MessageId.FILES_DIFFER)
+                .findFirst()
+                .map(problem ->
+                        new Protection.Unknown(problem.on(standby).statement(), Advice.inWords(problem.advice())));
     }
 
     /** The report that is still missing. A node makes these reports within seconds of its start, or of new settings. */

@@ -128,6 +128,7 @@ final class OwnerLoss {
         }
         return Assumptions.unreported(state, owner, standby)
                 .or(() -> NodeFindings.uncheckedCopies(state, hierarchy, owner))
+                .or(() -> Assumptions.difference(state, hierarchy, standby))
                 .orElse(
                         successor(afterRestores, hierarchy).isPresent()
                                 ? new Protection.Protected(standby)

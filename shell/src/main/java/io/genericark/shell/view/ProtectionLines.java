@@ -40,7 +40,7 @@ public record ProtectionLines(List<ProblemRow> problems, List<ProblemRow> notes)
             return new ProtectionLines(shown, List.of());
         }
         var open = status.protection().stream()
-                .filter(row -> !row.why().isEmpty() && !isObvious(row, shown))
+                .filter(row -> !row.why().isEmpty() && !isObvious(row, shown) && !isDifference(row))
                 .toList();
         var problems = new ArrayList<ProblemRow>();
         var explained = new HashSet<ProtectionRow>();
@@ -94,6 +94,12 @@ public record ProtectionLines(List<ProblemRow> problems, List<ProblemRow> notes)
             }
         }
         return List.copyOf(notes.values());
+    }
+
+    /** Files that differ have a note of their own. */
+    private static boolean isDifference(ProtectionRow service) {
+        return service.verdict() == Verdict.UNKNOWN
+                && service.why().parts().anyMatch(part -> part.id() == MessageId.FILES_DIFFER);
     }
 
     /** Whether a problem of the service leaves nothing to add: it does not run, its stop is blocked, or its node has left it running. */

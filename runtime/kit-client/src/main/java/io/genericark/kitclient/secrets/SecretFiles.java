@@ -33,7 +33,7 @@ public record SecretFiles(Path directory) {
             requireOurs(name, file);
             String text = trimmed(TextFile.decode(file, Files.readAllBytes(file)));
             if (text.isEmpty()) {
-                throw refused(name, file + " is empty", "write the secret into it");
+                throw refused(name, file + " is empty", "ark secret set " + name);
             }
             return text;
         } catch (UnknownEncodingException e) {

@@ -54,7 +54,7 @@ final class UnitFiles {
         };
     }
 
-    private static Stream<String> words(String list) {
+    static Stream<String> words(String list) {
         return WORD.matcher(list)
                 .results()
                 .map(word ->

@@ -13,33 +13,82 @@ import java.util.stream.Stream;
 
 /** Finds what a unit declares, and this machine lacks. Starts nothing. Source: systemd.unit(5) and systemd.exec(5). */
 record UnitNeeds(Systemctl systemctl) {
-    private static final String PROPERTIES = "Requires,Requisite,BindsTo,User,DynamicUser,What,"
-            + "ExecStart,ExecStartPre,EnvironmentFiles,RootDirectory,RootImage,BindPaths,BindReadOnlyPaths";
+    private static final String PROPERTIES =
+            "Requires,Requisite,BindsTo,User,DynamicUser,Group,SupplementaryGroups," + UnitPaths.PROPERTIES;
 
-    /** With any of these, the unit may see files that this process does not. */
-    private static final List<String> OTHER_FILES =
-            List.of("ExecStartPre", "RootDirectory", "RootImage", "BindPaths", "BindReadOnlyPaths");
+    /** Each prints those of its arguments that are lacking. Programs look, because a path may be on a disk that hangs. */
+    private static final String MISSING = "for path; do [ -e \"$path\" ] || printf '%s\\n' \"$path\"; done";
+
+    private static final String UNKNOWN_GROUPS =
+            "for name; do getent group -- \"$name\" >/dev/null || [ $? != 2 ] || printf '%s\\n' \"$name\"; done";
+
+    private static final String NOT_EXECUTABLE = """
+            for path; do
+              [ -e "$path" ] || continue
+              interpreter=$(head -c 256 -- "$path" | sed -n '1s/^#![ \\t]*\\(\\/[^ \\t]*\\).*/\\1/p')
+              for program in "$path" ${interpreter:+"$interpreter"}; do [ -x "$program" ] || printf '%s\\n' "$program"; done
+            done""";
 
     List<Finding> of(String unit) throws KitException {
         String shown = systemctl.shown(unit, PROPERTIES);
         Map<String, String> values = UnitState.properties(shown);
-        var found = new ArrayList<>(units(unit, UnitState.names(values, "Requires", "Requisite", "BindsTo")));
+        List<UnitState> needed = systemctl.show(UnitState.names(values, "Requires", "Requisite", "BindsTo"));
+        var found = new ArrayList<>(units(unit, needed));
         user(unit, values).ifPresent(found::add);
-        for (String path : missing(paths(shown, values))) {
-            found.add(new Finding(
-                    Severity.ABSENT,
-                    unit + " needs " + path,
-                    "that does not exist on " + node(),
-                    "install or copy it; ark diff " + systemctl.run().ctx().tag() + " --copy takes it from the owner"));
+        found.addAll(groups(unit, values));
+        List<String> startedFirst =
+                needed.stream().filter(UnitState::isOut).map(UnitState::id).toList();
+        if (startedFirst.stream().noneMatch(id -> id.endsWith("mount"))) {
+            found.addAll(paths(unit, new UnitPaths(shown), !startedFirst.isEmpty()));
         }
         return found;
     }
 
-    private List<Finding> units(String unit, List<String> needed) throws KitException {
-        return systemctl.show(needed).stream()
+    /** @param isPrepared whether another unit starts first, which may make its directories */
+    private List<Finding> paths(String unit, UnitPaths paths, boolean isPrepared) throws KitException {
+        var needed = new ArrayList<>(paths.programs());
+        needed.addAll(paths.files());
+        if (!isPrepared) {
+            needed.addAll(paths.surroundings(
+                    printed("grep -hsE '" + UnitPaths.UNSHOWN + "' -- \"$@\" || :", paths.definition())));
+        }
+        String copy = "ark diff " + systemctl.run().ctx().tag() + " --copy";
+        return Stream.concat(
+                        printed(MISSING, needed).stream()
+                                .map(path -> new Finding(
+                                        Severity.ABSENT,
+                                        unit + " needs " + path,
+                                        "that does not exist on " + node(),
+                                        "create it as on the owner; for a compared file: " + copy)),
+                        printed(NOT_EXECUTABLE, paths.programs()).stream()
+                                .map(path -> new Finding(
+                                        Severity.ABSENT,
+                                        unit + " runs " + path,
+                                        "that is missing or not executable on " + node(),
+                                        "install it as on the owner; for a compared file: " + copy)))
+                .toList();
+    }
+
+    private List<Finding> units(String unit, List<UnitState> needed) {
+        return needed.stream()
                 .flatMap(state -> LoadProblem.of(state.id(), state, node()).stream()
                         .map(problem -> new Finding(
                                 Severity.ERROR, unit + " needs " + state.id(), problem.why(), problem.next())))
+                .toList();
+    }
+
+    private List<Finding> groups(String unit, Map<String, String> values) throws KitException {
+        boolean isDynamic = values.getOrDefault("DynamicUser", "").equals("yes");
+        List<String> names = UnitFiles.words((isDynamic ? "" : values.getOrDefault("Group", "")) + " "
+                        + values.getOrDefault("SupplementaryGroups", ""))
+                .filter(name -> !name.matches("[0-9]+"))
+                .toList();
+        return printed(UNKNOWN_GROUPS, names).stream()
+                .map(name -> new Finding(
+                        Severity.ERROR,
+                        unit + " runs with the group " + name,
+                        "this machine has no such group",
+                        "create the group on " + node() + ", with the id that it has on the other nodes"))
                 .toList();
     }
 
@@ -64,29 +113,20 @@ record UnitNeeds(Systemctl systemctl) {
         }
     }
 
-    /** The source of a mount, or the programs and the files of variables that a service cannot start without. Other units fill /run. */
-    private static List<String> paths(String shown, Map<String, String> values) {
-        boolean seesOtherFiles = OTHER_FILES.stream()
-                .anyMatch(name -> !values.getOrDefault(name, "").isEmpty());
-        return Stream.concat(
-                        Stream.of(values.getOrDefault("What", "")),
-                        seesOtherFiles ? Stream.empty() : UnitFiles.required(shown).stream())
-                .filter(path -> path.matches("/[^/].*") && !path.startsWith("/run/"))
-                .toList();
-    }
-
-    /** Asks a program, because a path may be on a disk that hangs. */
-    private List<String> missing(List<String> paths) throws KitException {
-        if (paths.isEmpty()) {
+    /** The lines that a script prints for these arguments. */
+    private List<String> printed(String script, List<String> arguments) throws KitException {
+        if (arguments.isEmpty()) {
             return List.of();
         }
-        var argv = new ArrayList<>(
-                List.of("sh", "-c", "for path; do [ -e \"$path\" ] || printf '%s\\n' \"$path\"; done", "sh"));
-        argv.addAll(paths);
+        var argv = new ArrayList<>(List.of("sh", "-c", script, "sh"));
+        argv.addAll(arguments);
         ChildResult result = systemctl.run().run(argv, Map.of());
         if (!result.succeeded()) {
             throw new KitException(
-                    KitException.Kind.TRANSIENT, "the disk of " + paths.getFirst() + " does not answer", "", "dmesg");
+                    KitException.Kind.TRANSIENT,
+                    "the search for " + arguments.getFirst() + " got no answer",
+                    "",
+                    "dmesg");
         }
         return result.out().lines().toList();
     }

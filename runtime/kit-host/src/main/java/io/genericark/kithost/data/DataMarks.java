@@ -52,7 +52,12 @@ public final class DataMarks {
         }
         MarkFile.Found found = subject.file().read();
         if (found.mark().filter(mark -> mark.continues(recorded)).isPresent()) {
-            return Optional.empty();
+            return Optional.of(new Finding(
+                            Severity.ERROR,
+                            subject.file().directory() + " is read-only",
+                            "the service could not write its data",
+                            "mount " + found.mountPoint() + " for writing; dmesg shows errors of its disk"))
+                    .filter(_ -> !found.isWritable());
         }
         String mountPoint = subject.facts().recorded().orElseThrow().mountPoint();
         boolean isMounted = found.mountPoint().equals(mountPoint);
@@ -62,7 +67,7 @@ public final class DataMarks {
         return Optional.of(new Finding(
                 isMounted ? Severity.ERROR : Severity.ABSENT,
                 subject.file().directory() + " is not the data that its last owner wrote",
-                isMounted ? why : why + ", and that owner had it on the file system " + mountPoint,
+                isMounted ? why : why + "; " + mountPoint + " may not be mounted, where that owner had it",
                 "keep the data on a disk that moves with the service, or replicate it. To give up the last owner's writes,"
                         + " as for a backup: ark data accept " + subject.tag() + " " + subject.node()
                         + ". For independent copies: ark resource set " + subject.tag() + " --policy data-origin=any"));

@@ -21,7 +21,7 @@ public record MarkFile(Path directory, Programs programs) {
     }
 
     /** @param mountPoint of the directory, or of its nearest parent if it does not exist */
-    record Found(String mountPoint, Optional<Mark> mark) {}
+    record Found(String mountPoint, boolean isWritable, Optional<Mark> mark) {}
 
     Found read() throws IOException, InterruptedException {
         return run();
@@ -43,8 +43,10 @@ public record MarkFile(Path directory, Programs programs) {
         if (!result.succeeded()) {
             throw new IOException(result.isUnanswered() ? "its disk does not answer" : result.lastErrors());
         }
-        String[] lines = result.out().split("\n", 2);
-        return new Found(lines[0], lines.length < 2 ? Optional.empty() : Mark.parse(lines[1]));
+        String[] lines = result.out().split("\n", 3);
+        return lines.length < 3
+                ? new Found(lines[0], false, Optional.empty())
+                : new Found(lines[0], lines[1].equals("writable"), Mark.parse(lines[2]));
     }
 
     private static String script() {

@@ -278,7 +278,7 @@ final class ActionRun {
     private List<Preflight.Finding> lacks(RecoveryKit kit) throws InterruptedException {
         var problems = new ArrayList<>(context.unreadableSecrets());
         try {
-            var _ = Accounts.toRunAs(Declaration.of(kit).user().orElse(""));
+            var _ = Accounts.toRunAs(declaration(kit).user().orElse(""));
         } catch (KitException e) {
             problems.add(e);
         }

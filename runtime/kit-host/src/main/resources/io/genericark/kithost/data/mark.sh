@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# mark DIRECTORY [MARK [sync]]: prints the mount point of the directory, and the mark in it. Then it writes the given one.
+# mark DIRECTORY [MARK [sync]]: prints the mount point of the directory, whether it is writable, and the mark in it.
+# Then it writes the given one.
 # The mark that it has printed is on the disk by then, and with sync the new one, too.
 set -eu
 directory=$1 place=$1 file=$1/ark-mark
@@ -16,6 +17,7 @@ become=''
 # The text fills its place in one sector, so a crash leaves the old or the new one, and a full disk has room for it.
 # shellcheck disable=SC2016 # the inner shell expands these
 exec $become sh -ec '
+  if [ -w "$(dirname -- "$1")" ]; then echo writable; else echo read-only; fi
   [ ! -f "$1" ] || head -c 100 -- "$1"
   [ -n "$2" ] || exit 0
   [ ! -e "$1" ] || [ -w "$1" ] || rm -f -- "$1"

@@ -126,12 +126,16 @@ class SystemdKitTest extends RecoveryKitContract {
                 "Requires=hidden.service",
                 "[Service]",
                 "User=absent",
+                "Group=absent",
                 "ExecStart=/bin/sleep 9");
 
         assertThat(((Preflight) machine.kit("systemd:needy")).preflight(resource("needy")))
                 .filteredOn(found -> found.severity() == Preflight.Severity.ERROR)
                 .extracting(Preflight.Finding::what)
-                .containsExactly("needy.service needs hidden.service", "needy.service runs as user absent");
+                .containsExactly(
+                        "needy.service needs hidden.service",
+                        "needy.service runs as user absent",
+                        "needy.service runs with the group absent");
     }
 
     private Preflight.Finding preflight(String unit) throws Exception {

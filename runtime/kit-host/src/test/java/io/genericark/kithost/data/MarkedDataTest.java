@@ -8,11 +8,13 @@ import io.genericark.api.Preflight.Severity;
 import io.genericark.kitclient.protocol.MarkFacts;
 import io.genericark.kitclient.protocol.WrittenMark;
 import io.genericark.kithost.child.ChildResult;
+import io.genericark.process.Account;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -66,6 +68,16 @@ class MarkedDataTest {
         assertThat(objection(data)).isEmpty();
         renew();
         assertThat(DataMarks.doubt(subject(data))).isEmpty();
+    }
+
+    @Test
+    void theRightDataIsOfNoUseIfItCannotBeWritten() throws Exception {
+        if (Account.ownUid() == 0) { // no mode stops root
+            Files.setAttribute(data, "unix:uid", 65_534);
+        }
+        Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("r-xr-xr-x"));
+
+        assertThat(objection(data).map(Finding::what)).contains(data + " is read-only");
     }
 
     @Test
