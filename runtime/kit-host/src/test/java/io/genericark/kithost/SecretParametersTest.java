@@ -149,7 +149,8 @@ class SecretParametersTest {
     @Test
     void aTextThatOnlyBeginsLikeASecretIsATextAsItEverWas() {
         assertThat(run(RESTORE, Map.of("password", "secret:// vault")).reason())
-                .contains("81 is wrong for secret:// vault");
+                .as("a password in clear text is masked, too")
+                .contains("81 is wrong for ***");
     }
 
     @Test

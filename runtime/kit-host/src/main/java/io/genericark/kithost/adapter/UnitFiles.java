@@ -11,7 +11,11 @@ import java.util.stream.Stream;
 final class UnitFiles {
     static final String PROPERTIES = "Id,FragmentPath,DropInPaths,EnvironmentFiles,ExecStart";
 
-    private static final Pattern PROGRAM = Pattern.compile("\\{ path=(.*?) ; argv\\[]=.*");
+    private static final Pattern PROGRAM = Pattern.compile("\\{ path=(.*?) ; argv\\[]=(.*)");
+
+    /** The script of an interpreter. Any other argument may name data or a log, which differ between nodes. */
+    private static final Pattern SCRIPT = Pattern.compile(
+            "(?:\\S*/)?(?:(?:(?:ba|da)?sh|perl|python[0-9.]*|ruby|node|php)|java (?:-\\S+ ){0,50}-jar) (/[^\\s$]+) .*");
 
     /** A word of a list. One with a space or a backslash is in double quotes, and has the escapes of a shell. */
     private static final Pattern WORD = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"|\\S+");
@@ -43,15 +47,22 @@ final class UnitFiles {
             case "FragmentPath" -> Stream.of(value);
             // only the owner has ark's own drop-in
             case "DropInPaths" -> words(value).filter(path -> !path.endsWith("/" + UnitOrder.FILE));
-            // a pattern stands for its directory
+            // a pattern stands for its directory, and a start writes what is in /run
             case "EnvironmentFiles" ->
-                Stream.of(value.replaceFirst(" \\(ignore_errors=\\w+\\)$", "").replaceFirst("/[^/]*[*?\\[].*", ""));
+                Stream.of(value.replaceFirst(" \\(ignore_errors=\\w+\\)$", "").replaceFirst("/[^/]*[*?\\[].*", ""))
+                        .filter(path -> !path.startsWith("/run/"));
             case "ExecStart" ->
                 Stream.of(PROGRAM.matcher(value))
                         .filter(Matcher::matches)
-                        .map(found -> Objects.requireNonNull(found.group(1)));
+                        .flatMap(found -> Stream.concat(
+                                Stream.ofNullable(found.group(1)), script(Objects.requireNonNull(found.group(2)))));
             default -> Stream.empty();
         };
+    }
+
+    private static Stream<String> script(String arguments) {
+        var found = SCRIPT.matcher(arguments);
+        return found.matches() ? Stream.ofNullable(found.group(1)) : Stream.empty();
     }
 
     static Stream<String> words(String list) {

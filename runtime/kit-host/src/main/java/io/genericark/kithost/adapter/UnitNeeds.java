@@ -30,6 +30,11 @@ record UnitNeeds(Systemctl systemctl) {
             done""";
 
     List<Finding> of(String unit) throws KitException {
+        return of(unit, true);
+    }
+
+    /** @param descends whether the services that it would start are examined, too */
+    private List<Finding> of(String unit, boolean descends) throws KitException {
         String shown = systemctl.shown(unit, PROPERTIES);
         Map<String, String> values = UnitState.properties(shown);
         List<UnitState> needed = systemctl.show(UnitState.names(values, "Requires", "Requisite", "BindsTo"));
@@ -39,16 +44,27 @@ record UnitNeeds(Systemctl systemctl) {
         List<String> startedFirst =
                 needed.stream().filter(UnitState::isOut).map(UnitState::id).toList();
         if (startedFirst.stream().noneMatch(id -> id.endsWith("mount"))) {
-            found.addAll(paths(unit, new UnitPaths(shown), !startedFirst.isEmpty()));
+            found.addAll(paths(unit, new UnitPaths(shown), descends && startedFirst.isEmpty()));
+        }
+        for (String other : startedFirst) {
+            if (UnitState.names(values, "Requisite").contains(other)) {
+                found.add(new Finding(
+                        Severity.ABSENT,
+                        unit + " needs " + other,
+                        "that does not run on " + node() + ", and Requisite= does not start it",
+                        "systemctl start " + other));
+            } else if (descends && other.endsWith(".service")) {
+                found.addAll(of(other, false));
+            }
         }
         return found;
     }
 
-    /** @param isPrepared whether another unit starts first, which may make its directories */
-    private List<Finding> paths(String unit, UnitPaths paths, boolean isPrepared) throws KitException {
+    /** @param withSurroundings not if another unit starts first and may make them, nor for a required unit, which a condition only skips */
+    private List<Finding> paths(String unit, UnitPaths paths, boolean withSurroundings) throws KitException {
         var needed = new ArrayList<>(paths.programs());
         needed.addAll(paths.files());
-        if (!isPrepared) {
+        if (withSurroundings) {
             needed.addAll(paths.surroundings(
                     printed("grep -hsE '" + UnitPaths.UNSHOWN + "' -- \"$@\" || :", paths.definition())));
         }
@@ -60,7 +76,10 @@ record UnitNeeds(Systemctl systemctl) {
                                         unit + " needs " + path,
                                         "that does not exist on " + node(),
                                         "create it as on the owner; for a compared file: " + copy)),
-                        printed(NOT_EXECUTABLE, paths.programs()).stream()
+                        printed(
+                                        NOT_EXECUTABLE,
+                                        paths.programs().stream().limit(1).toList())
+                                .stream()
                                 .map(path -> new Finding(
                                         Severity.ABSENT,
                                         unit + " runs " + path,

@@ -31,7 +31,7 @@ record UnitPaths(String shown) {
 
     private static final Pattern OUTPUT = Pattern.compile("(?:append|file|truncate):(/.+)/[^/]+");
 
-    /** An earlier command may install a later one, so only the first counts. */
+    /** An earlier command may install a later one, so only the first counts: its program, and then its script if it has one. */
     List<String> programs() {
         var first = lines("ExecStartPre").findAny().isPresent() ? "ExecStartPre" : "ExecStart";
         return seen(lines(first)

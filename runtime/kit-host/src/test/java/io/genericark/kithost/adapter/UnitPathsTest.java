@@ -44,6 +44,17 @@ class UnitPathsTest {
     }
 
     @Test
+    void theScriptOfAnInterpreterIsNeededAndComparedButNoFileThatAStartWrites() {
+        var shown = """
+                ExecStart={ path=/usr/bin/perl ; argv[]=/usr/bin/perl /opt/shop.pl /var/log/shop ; ignore_errors=no ; pid=0 }
+                EnvironmentFiles=/run/shop/env (ignore_errors=yes)
+                """;
+
+        assertThat(new UnitPaths(shown).programs()).containsExactly("/usr/bin/perl", "/opt/shop.pl");
+        assertThat(UnitFiles.read(shown)).containsExactly("/usr/bin/perl", "/opt/shop.pl");
+    }
+
+    @Test
     void aDropInMayHaveResetTheConditions() {
         assertThat(new UnitPaths(START)
                         .surroundings(List.of("ConditionPathExists=/etc/shop.enabled", "ConditionPathExists=")))

@@ -117,6 +117,7 @@ class ConcurrentInspectionTest {
     static List<KitAction> inspections() {
         return List.of(KitAction.values()).stream()
                 .filter(action -> action.inspects() && action != KitAction.QUICK_CHECK)
+                .filter(action -> action != KitAction.REQUIREMENTS) // it calls no code of the kit
                 .toList();
     }
 
