@@ -64,6 +64,22 @@ tests:
               summary: 'web is not in service'
               description: 'Cluster shop has not had web in service for a minute. Next: ark why web'
 
+  - name: a service that runs in part is not called down
+    interval: 30s
+    input_series:
+      - { series: 'ark_hierarchy_wanted{cluster="shop", hierarchy="web", instance="a:9405"}', values: '1+0x10' }
+      - { series: 'ark_hierarchy_in_service{cluster="shop", hierarchy="web", instance="a:9405"}', values: '1 1 0+0x8' }
+      - { series: 'ark_hierarchy_parts_down{cluster="shop", hierarchy="web", instance="a:9405"}', values: '0 0 1+0x8' }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: ArkServiceDown }
+      - eval_time: 4m
+        alertname: ArkServiceRunsInPart
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: shop, hierarchy: web }
+            exp_annotations:
+              summary: 'web runs only in part'
+              description: 'In cluster shop, a part of web has failed and is retried. Next: ark why web'
+
   - name: a stopped service whose address stays up is no outage, but is reported
     interval: 30s
     input_series:

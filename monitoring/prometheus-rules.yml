@@ -8,12 +8,22 @@ groups:
         expr: |
           max by (cluster, hierarchy) (ark_hierarchy_in_service) == 0
             and max by (cluster, hierarchy) (ark_hierarchy_wanted) == 1
+            unless max by (cluster, hierarchy) (ark_hierarchy_parts_down) > 0
         for: 1m
         labels:
           severity: critical
         annotations:
           summary: '{{ $labels.hierarchy }} is not in service'
           description: 'Cluster {{ $labels.cluster }} has not had {{ $labels.hierarchy }} in service for a minute. Next: ark why {{ $labels.hierarchy }}'
+
+      - alert: ArkServiceRunsInPart
+        expr: max by (cluster, hierarchy) (ark_hierarchy_parts_down) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.hierarchy }} runs only in part'
+          description: 'In cluster {{ $labels.cluster }}, a part of {{ $labels.hierarchy }} has failed and is retried. Next: ark why {{ $labels.hierarchy }}'
 
       - alert: ArkServicePartlyStopped
         expr: |

@@ -16,6 +16,7 @@ import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.placement.GivingWay;
 import io.genericark.core.placement.LastOwner;
+import io.genericark.core.placement.Parts;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlacementPolicies;
@@ -95,6 +96,9 @@ public final class FormatLevels {
             new NewProperty(9, PlacementPolicies.class, "stops", new TreeMap<>()),
             new NewProperty(9, Command.Remove.class, "reason", ""),
             new NewProperty(9, Command.Restart.class, "reason", ""),
+            new NewProperty(11, Command.Restart.class, "extent", Command.Restart.Extent.SERVICE),
+            new NewProperty(11, Placement.class, "parts", Parts.NONE),
+            new NewProperty(11, FailoverPolicy.class, "critical", true),
             new NewProperty(7, Placement.class, "move", null),
             new NewProperty(9, Command.Switchover.class, "restartsCopies", false),
             new NewProperty(6, ClusterNode.class, "health", NodeHealth.NONE),
@@ -139,6 +143,7 @@ public final class FormatLevels {
             new NewProperty(9, KitReport.class, "liveParameters", new TreeMap<>()),
             new NewProperty(10, KitReport.class, "traits", new TreeMap<>()),
             new NewProperty(5, PlacementRules.class, "colocations", new TreeMap<>()),
+            new NewProperty(11, PlacementRules.class, "names", new TreeMap<>()),
             new NewProperty(5, FailoverPolicy.class, "rebootAfter", 0),
             new NewProperty(6, Reconfiguration.class, "removedStandbys", new TreeMap<>()),
             new NewProperty(8, Policy.class, "checkAfterRemove", CheckAfterRemove.AUTO),

@@ -276,7 +276,11 @@ public enum Safeguard {
     /** A yielded vote is taken only after a whole promise: its last holder may not know that its write has arrived. */
     WATCH_AFTER_YIELD,
     /** A node ends that wait only when its lease and its release have ended. */
-    RELEASED_AFTER_RELEASE;
+    RELEASED_AFTER_RELEASE,
+    /** A resource that has failed on every node is retried alone, and the rest of its service keeps running. */
+    REST_OUTLASTS_FAILED_PART,
+    /** The nodes on which a resource has failed are tried again seldom, because that interrupts the rest. */
+    SEARCH_FOR_A_NODE_ENDS;
 
     public static final Set<Safeguard> ALL = Set.copyOf(EnumSet.allOf(Safeguard.class));
 }

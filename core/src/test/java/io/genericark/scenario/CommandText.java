@@ -51,7 +51,9 @@ final class CommandText {
             case "switchover" -> switchover(w);
             case "schedule" -> schedule(w);
             case "cancel" -> new Command.CancelSwitchover(tag(w));
-            case "restart" -> new Command.Restart(tag(w));
+            case "restart" ->
+                new Command.Restart(
+                        tag(w), "", w.takes("--part") ? Command.Restart.Extent.PART : Command.Restart.Extent.SERVICE);
             case "clear-failures" -> new Command.ClearFailures(tag(w));
             case "standby" ->
                 new Command.SetMode(node(w), NodeMode.STANDBY, w.takes("--force") ? Drain.FORCED : Drain.SAFE);
@@ -70,6 +72,7 @@ final class CommandText {
             case "failover" -> new Command.SetFailover(tag(w), failover(w));
             case "colocation" ->
                 new Command.SetColocation(tag(w), PolicyText.read(Colocation.class, Colocation.ANY, w));
+            case "rename" -> new Command.RenameService(tag(w), tag(w));
             case "approve" -> new Command.AnswerFailover(tag(w), FailoverAnswer.APPROVE);
             case "reject" -> new Command.AnswerFailover(tag(w), FailoverAnswer.REJECT);
             case "parameter" -> parameter(w);

@@ -72,6 +72,9 @@ final class PolicyText {
         if (type == long.class) {
             return component.getName().endsWith("Millis") ? w.millis(text) : Long.parseLong(text);
         }
+        if (type == boolean.class) {
+            return Boolean.parseBoolean(text);
+        }
         if (type == int.class) {
             return Integer.parseInt(text);
         }

@@ -42,7 +42,7 @@ class EverydayVerbsTest extends WithWebService {
     void aMoveOfAStoppedResourceMovesWhatRunsOfItsHierarchy() {
         assertThat(ark("resource stop web --yes").code()).isZero();
 
-        assertThat(ark("switchover web --yes").out()).isEqualTo("vip is in service on node-b\n");
+        assertThat(ark("switchover web --yes").out()).isEqualTo("web is in service on node-b, except web (stopped)\n");
     }
 
     @Test

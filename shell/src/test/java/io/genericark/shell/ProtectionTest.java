@@ -163,7 +163,7 @@ class ProtectionTest extends WithWebService {
         assertThat(ark("doctor --deep").err()).contains(PENDING);
         assertThat(ark("status --unprotected-after 0s").code()).isZero();
         for (var line : List.of(
-                "switchover web node-b --plan", "node drain node-a --force --plan", "resource restart web --plan")) {
+                "switchover web node-b --plan", "node drain node-a --force --plan", "resource restart vip --plan")) {
             assertThat(ark(line).err()).as(line).contains("note: this applies the changed vip of vip\n");
         }
         assertThat(ark("node drain node-b --plan").err()).doesNotContain("applies");

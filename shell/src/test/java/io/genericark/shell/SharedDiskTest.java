@@ -50,20 +50,20 @@ class SharedDiskTest extends WithWebService {
     }
 
     @Test
-    void aPreferenceAndItsAdviceUseTheNameThatWasTyped() {
+    void aPreferenceAndItsAdviceUseTheNameOfTheService() {
         var ran = ok("resource prefer wiki node-b");
 
-        assertThat(ran.out()).startsWith("wiki prefers its nodes");
-        assertThat(ran.err()).contains("wiki stays on node-a. To move it: ark switchover wiki node-b");
+        assertThat(ran.out()).startsWith("shop prefers its nodes");
+        assertThat(ran.err()).contains("shop stays on node-a. To move it: ark switchover shop node-b");
     }
 
     @Test
-    void theProgressOfAMoveUsesTheNameThatWasTyped() {
+    void theProgressOfAMoveUsesTheNameOfTheService() {
         cluster.owners = FakeCluster.Owners.NEVER;
 
         assertThat(ark("switchover wiki node-b --yes --timeout 1s").err())
-                .contains("not done after 1s: wiki ")
-                .doesNotContain("shop is being", "shop keeps");
+                .contains("not done after 1s: shop ")
+                .doesNotContain("wiki is being", "wiki keeps");
     }
 
     @Test
@@ -141,19 +141,18 @@ class SharedDiskTest extends WithWebService {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"resource stop wiki --service", "resource restart wiki", "switchover wiki node-b"})
-    void messagesUseTheNameThatWasTyped(String line) {
-        var plan = ark(line + " --plan").out();
-
-        assertThat(plan.lines().filter(step -> !step.contains(" * ") && !step.contains("disk")))
-                .as(plan)
-                .noneMatch(step -> step.contains("shop"));
-        assertThat(ok(line + " --yes").out()).contains("wiki is ");
+    @ValueSource(
+            strings = {"resource stop wiki --service", "resource restart wiki --service", "switchover wiki node-b"})
+    void messagesUseTheNameOfTheService(String line) {
+        assertThat(ark(line + " --plan").out())
+                .contains("shop is out of service")
+                .doesNotContain("wiki is ");
+        assertThat(ok(line + " --yes").out()).startsWith("shop is ");
     }
 
     @Test
-    void aStopAdvisesWithTheNameThatWasTyped() {
-        assertThat(ok("resource stop wiki --yes").err()).contains("ark resource stop wiki --service");
+    void aStopAdvisesWithTheNameOfTheService() {
+        assertThat(ok("resource stop wiki --yes").err()).contains("ark resource stop shop --service");
     }
 
     private boolean isWanted(String tag) {

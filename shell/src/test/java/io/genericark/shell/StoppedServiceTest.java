@@ -95,12 +95,12 @@ class StoppedServiceTest extends WithWebService {
     }
 
     @Test
-    void aMoveIsNamedAfterWhatRuns() {
+    void aMoveHasTheNameOfTheService() {
         cluster.recordHistory();
 
         ark("switchover web node-b --yes");
 
-        assertThat(ark("history").out()).contains("vip").doesNotContain("web");
+        assertThat(ark("history").out()).contains("switchover of web").doesNotContain("vip");
     }
 
     @Test

@@ -34,7 +34,7 @@ import java.util.regex.Pattern;
 final class Terminal {
     /** The commands that need nothing but the node. Any other one would read this machine, or start a process. */
     private static final Pattern SUPPORTED = Pattern.compile("(?!.* (-f|--follow|--watch|--aws)\\b)(?!cluster key)"
-            + "((status|diff|doctor|why|switchover|failover|resource|node|data|simulate|drill|history|cluster|help|kit (list|show|push))\\b.*"
+            + "((status|diff|doctor|why|service|switchover|failover|resource|node|data|simulate|drill|history|cluster|help|kit (list|show|push))\\b.*"
             + "|vip .*--from-snapshot .*|import .*\\.(xml|txt)\\b.*)");
 
     /** A word that names a file, and is no value of a parameter. */

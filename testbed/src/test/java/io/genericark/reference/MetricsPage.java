@@ -47,7 +47,7 @@ final class MetricsPage {
             ```
 
             CLUSTER-TABLE
-            The label `state` has the values that `ark status` shows. A hierarchy has the name of its topmost resource.
+            The label `state` has the values that `ark status` shows. The label `hierarchy` has the [name of the service](../operate/parts.md#name-the-service).
             """;
 
     private MetricsPage() {}

@@ -29,6 +29,7 @@ import io.genericark.core.resource.ResourceState;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Drain;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Fence;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.HealthVerdict;
@@ -345,6 +346,9 @@ public sealed interface Command {
 
     record SetColocation(Tag tag, Colocation colocation) implements OperatorCommand {}
 
+    /** @param tag a resource of the service, or its present name */
+    record RenameService(Tag tag, Tag name) implements OperatorCommand {}
+
     record SetMonitoring(Tag tag, Monitoring monitoring) implements OperatorCommand {}
 
     record DeleteResource(Tag tag) implements OperatorCommand {}
@@ -411,10 +415,23 @@ public sealed interface Command {
     /** The time for that step, or the pause after its refusal, is over by the clock of the owner. */
     record MoveTimeOver(NodeId node, long incarnation, Tag tag, long since) implements Command {}
 
-    /** Releases the hierarchy and restores it on the same node, with its present parameters. */
-    record Restart(Tag tag, String reason) implements OperatorCommand {
+    /** Stops resources and starts them on the same node, with their present parameters. */
+    record Restart(Tag tag, String reason, Extent extent) implements OperatorCommand {
+
+        public enum Extent {
+            SERVICE,
+            /** The resource and what needs it. */
+            PART
+        }
+
+        /** The restart of a whole service. */
         public Restart(Tag tag) {
-            this(tag, "");
+            this(tag, "", Extent.SERVICE);
+        }
+
+        /** The least restart of this resource that all nodes of the cluster know. */
+        public static Restart ofPart(ClusterState state, Tag tag, String reason) {
+            return new Restart(tag, reason, state.has(Feature.PARTIAL_SERVICES) ? Extent.PART : Extent.SERVICE);
         }
     }
 
@@ -445,6 +462,13 @@ public sealed interface Command {
      * @param retries the number of earlier retries
      */
     record TryAgain(NodeId node, long incarnation, long epoch, Tag tag, int retries) implements Command {}
+
+    /**
+     * A paused resource has stopped with all that needs it, and its pause is over by the clock of the owner.
+     *
+     * @param since the log index at which the pause began
+     */
+    record ResumePart(NodeId node, long incarnation, long epoch, Tag tag, long since) implements Command {}
 
     /**
      * The time for which a decision about this hierarchy waits is over, by the clock of {@code node}.

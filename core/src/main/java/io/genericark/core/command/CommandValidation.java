@@ -73,6 +73,9 @@ public final class CommandValidation {
         if (command instanceof Command.SetReplication(Tag tag, ReplicationPolicy policy)) {
             return policy.problem();
         }
+        if (command instanceof Command.RenameService rename) {
+            return TagRules.problem(rename.name());
+        }
         if (command instanceof Command.StartDrill start) {
             return start.plan().problem();
         }

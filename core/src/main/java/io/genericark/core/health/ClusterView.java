@@ -4,12 +4,15 @@ import io.genericark.core.DurationText;
 import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.Countdown;
+import io.genericark.core.placement.PartPause;
+import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.rules.candidates.PlacementRetries;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -29,8 +32,15 @@ public record ClusterView(ClusterState state, long nowMillis) {
         return nowMillis != NO_CLOCK;
     }
 
-    /** The state of a resource on its owner; without an owner, OSF if it failed on any node and is still wanted and barred there, or may still run. */
+    /** The state of a resource on its owner; without an owner, OSF if it failed on any node and is still wanted and barred there, or may still run. A service is as well as its worst wanted resource. */
     public ResourceState stateOf(Tag tag) {
+        if (state.isServiceName(tag)) {
+            return Hierarchies.of(state, tag).restoreOrder().stream()
+                    .filter(this::isWanted)
+                    .map(this::stateOf)
+                    .min(Comparator.comparingInt(each -> each == ResourceState.ISP ? 2 : each.inService() ? 1 : 0))
+                    .orElse(ResourceState.OSU);
+        }
         var owner = state.placementOf(tag).owner();
         if (owner != null) {
             return state.statusOf(tag, owner).state();
@@ -62,6 +72,15 @@ public record ClusterView(ClusterState state, long nowMillis) {
                 : Math.max(0, placement.pauseMillis() - millisSince(placement.sinceMillis()));
     }
 
+    /** About how long until this failed part of a service is retried; -1 when it does not wait for that. */
+    public long millisToRetry(Tag part) {
+        var placement = state.placementOf(part);
+        var pause = placement.parts().pauses().get(part);
+        return pause == null || pause.stage() != PartPause.Stage.FAILED || placement.phase() != Phase.PLACED
+                ? -1
+                : Math.max(0, pause.millis() - millisSince(pause.sinceMillis()));
+    }
+
     /** The decision about the hierarchy of this resource that waits until a time is over; empty when none does. */
     public Optional<Countdown> countdown(Tag tag) {
         var key = Hierarchies.of(state, tag).key();
@@ -75,7 +94,7 @@ public record ClusterView(ClusterState state, long nowMillis) {
 
     public boolean isWanted(Tag tag) {
         var resource = state.resources().get(tag);
-        return resource != null && resource.wanted();
+        return resource != null ? resource.wanted() : state.anyWanted(Hierarchies.of(state, tag));
     }
 
     /** How long ago a wall-clock time was; never negative, because clocks of nodes differ. */

@@ -42,7 +42,7 @@ public final class OutageAdvice {
         var retry = Optional.of(Remedies.clear(name)).filter(_ -> view.millisToRetry(hierarchy) >= 0);
         return Maintenance.next(state, hierarchy)
                 .or(() -> FailoverLimits.onRequest(state, hierarchy)
-                        .map(to -> Advice.of(Remedies.start(Hierarchies.wantedName(state, hierarchy), to))))
+                        .map(to -> Advice.of(Remedies.start(Hierarchies.wantedTop(state, hierarchy), to))))
                 .or(() -> withdrawn.flatMap(end -> retry.map(clear -> Advice.choice("{}, or: {}", end, clear))))
                 .or(() -> withdrawn.or(() -> retry).map(Advice::of))
                 .or(() -> state.policies().rules().colocations().isEmpty() || Elections.isInProgress(state, hierarchy)
@@ -54,12 +54,11 @@ public final class OutageAdvice {
 
     /** Advice for a hierarchy that has no node, or no current copy on any node, although all its nodes are back. Waiting does not help it. */
     private static Optional<Advice> ofDefinition(ClusterState state, Hierarchy hierarchy) {
-        var name = hierarchy.name();
         var nodes = state.nodes().values().stream()
                 .filter(node -> node.role() == NodeRole.VOTER && hierarchy.isExtendedTo(node.id(), state.resources()))
                 .toList();
         if (nodes.isEmpty()) {
-            return Optional.of(Advice.of(Remedies.decide("ark resource extend {} NODE:PRIORITY", name)));
+            return Optional.of(Advice.of(Remedies.decide("ark resource extend {} NODE:PRIORITY", hierarchy.top())));
         }
         var lacksData = !Elections.isInProgress(state, hierarchy)
                 && nodes.stream()
@@ -92,7 +91,7 @@ public final class OutageAdvice {
                 .flatMap(id -> moveOfNeighbour(state, hierarchy, id).stream())
                 .findFirst()
                 .map(Advice::of)
-                .or(() -> able.stream().findFirst().map(_ -> changeColocation(hierarchy.name())));
+                .or(() -> able.stream().findFirst().map(_ -> changeColocation(hierarchy.top())));
     }
 
     /** The advice for a service whose colocation leaves it no node. */

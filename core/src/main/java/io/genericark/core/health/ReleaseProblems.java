@@ -125,7 +125,7 @@ public final class ReleaseProblems {
             case DRAIN -> Remedies.resume(owner);
             case MOVE ->
                 placement.next() == null || owner.equals(placement.next())
-                        ? Remedies.start(Hierarchies.wantedName(state, hierarchy))
+                        ? Remedies.start(Hierarchies.wantedTop(state, hierarchy))
                         : Remedies.cancelSwitchover(hierarchy.name());
         });
     }

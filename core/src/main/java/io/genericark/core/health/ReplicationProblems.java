@@ -38,7 +38,7 @@ public final class ReplicationProblems {
             } else if (!resource.wanted()
                     && state.anyWanted(hierarchy)
                     && resource.priorities().size() > 1) {
-                var what = Message.of(MessageId.WOULD_NOT_FAIL_OVER, Hierarchies.wantedName(state, hierarchy));
+                var what = Message.of(MessageId.WOULD_NOT_FAIL_OVER, hierarchy.name());
                 found.add(Problem.warning(Kind.STATE, "replication " + tag, tag, what, Advice.of(Remedies.start(tag)))
                         .withWhy(Message.of(
                                 "it moves only with {}, whose copies are not kept current while it is out of service",

@@ -10,6 +10,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.advice.Advice;
 import io.genericark.core.advice.ReleaseAdvice;
 import io.genericark.core.advice.Remedies;
+import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.Phase;
@@ -21,10 +22,12 @@ import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.rules.candidates.FailoverQuestions;
 import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.rules.candidates.Patience;
+import io.genericark.core.rules.scheduler.PartialServices;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;
+import io.genericark.core.state.PausedParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +91,7 @@ public final class ServiceProblems {
         } else if (!awaited.isEmpty()) {
             underWay("waiting", name, Message.of(MessageId.RESTORE_WAITS, name, Message.unstructured(awaited)));
         } else if (placement.phase() == Phase.PLACED
-                && !view.inService(hierarchy, placement)
+                && !PausedParts.isRestInService(state, hierarchy, Objects.requireNonNull(placement.owner()))
                 && !isAnyUnknown(hierarchy)
                 && failedInMaintenance(view, hierarchy).isEmpty()) {
             underWay(
@@ -96,9 +99,51 @@ public final class ServiceProblems {
                     name,
                     Message.of(MessageId.SERVICE_BEING_RESTORED, name, placement.owner(), placement.cause()));
         }
-        if (!placement.failedOn().isEmpty() && placement.phase() != Phase.OUT) {
+        var inPart = inPart(view, hierarchy);
+        inPart.ifPresent(found::add);
+        if (!placement.failedOn().isEmpty() && placement.phase() != Phase.OUT && inPart.isEmpty()) {
             failures(name, placement);
         }
+    }
+
+    /** A service that runs without the resources that have failed. It is a warning if none of them is critical. */
+    public static Optional<Problem> inPart(ClusterView view, Hierarchy hierarchy) {
+        var state = view.state();
+        var failed = PausedParts.failed(state, hierarchy);
+        if (failed.isEmpty()) {
+            return Optional.empty();
+        }
+        var placement = state.placementOf(hierarchy.key());
+        var owner = Objects.requireNonNull(placement.owner());
+        var name = hierarchy.name();
+        var reasons = new ArrayList<Message>();
+        for (var tag : failed) {
+            var retry = view.millisToRetry(tag);
+            reasons.add(Message.of(
+                    "{}: {}{}",
+                    tag,
+                    Message.unstructured(state.statusOf(tag, owner).note()),
+                    retry < 0 ? "" : Message.of("; next retry {}", DurationText.in(retry))));
+        }
+        var elsewhere = new TreeMap<>(placement.failedOn());
+        elsewhere.remove(owner);
+        var next = Advice.steps(
+                "{}, then {}",
+                Remedies.work(Remedy.Task.REPAIR, owner, "fix that on {}", owner),
+                Remedies.start(failed.getFirst()));
+        var other = PartialServices.onRequest(state, hierarchy);
+        if (other.isPresent()) {
+            next = Advice.choice("{}, or: {}", next, Remedies.switchover(name, other.get()));
+        }
+        if (!elsewhere.isEmpty()) {
+            reasons.add(Message.of("it failed on {}{}{}", reasons(elsewhere), "", ""));
+            next = Advice.choice("{}; after a repair on another node: {}", next, Remedies.clear(name));
+        }
+        var what = Message.of(MessageId.RUNS_IN_PART, name, owner, Message.words(PausedParts.down(state, hierarchy)));
+        var problem = PausedParts.lacksCriticalPart(state, hierarchy)
+                ? Problem.error(Kind.OUTAGE, "in part " + name, name, what, next)
+                : Problem.warning(Kind.OUTAGE, "in part " + name, name, what, next);
+        return Optional.of(problem.withWhy(Message.joined(reasons)));
     }
 
     /** Nodes that have only given way take turns without waiting for an operator. */
@@ -233,7 +278,9 @@ public final class ServiceProblems {
                 if (!Objects.requireNonNull(state.resources().get(tag)).wanted()) {
                     yield null; // it is to be out of service, and nothing blocks that
                 }
-                yield failed(tag, owner);
+                var isSaidOfService =
+                        PausedParts.failed(state, Hierarchies.of(state, tag)).contains(tag);
+                yield isSaidOfService ? null : failed(tag, owner);
             }
             case ILLSTATE -> {
                 var what = Message.of(MessageId.RESOURCE_STATE_UNKNOWN, tag, owner);

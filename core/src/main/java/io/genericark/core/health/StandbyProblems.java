@@ -102,7 +102,7 @@ public final class StandbyProblems {
 
     private static Optional<Problem> removed(ClusterState state, Hierarchy hierarchy, NodeId owner) {
         var removed = state.reconfiguration().removedStandbys();
-        var root = state.resources().get(hierarchy.name());
+        var root = state.resources().get(hierarchy.top());
         if (root == null || !removed.keySet().containsAll(hierarchy.members())) {
             return Optional.empty();
         }

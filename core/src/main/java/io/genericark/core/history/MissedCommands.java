@@ -75,7 +75,7 @@ final class MissedCommands {
         var placement = state.placementOf(hierarchy.key());
         return begin(
                 state.anyWanted(hierarchy) ? OperationKind.RESTORE : OperationKind.REMOVE,
-                Hierarchies.wantedName(state, hierarchy).value(),
+                hierarchy.name().value(),
                 hierarchy.members(),
                 Route.NONE,
                 placement.cause(),

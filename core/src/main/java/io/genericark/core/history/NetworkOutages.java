@@ -88,7 +88,7 @@ final class NetworkOutages {
         return step.begin(
                         step.nextId(),
                         OperationKind.UNREACHABLE,
-                        Hierarchies.wantedName(applied.before(), hierarchy).value(),
+                        hierarchy.name().value(),
                         hierarchy.members(),
                         Route.from(period.node(), null).to(period.node()),
                         period.steps(applied, period.sinceMillis()))

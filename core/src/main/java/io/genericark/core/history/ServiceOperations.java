@@ -11,7 +11,6 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
-import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.QuorumEnd;
@@ -184,7 +183,7 @@ final class ServiceOperations {
             return step.begin(
                     step.takeIdOfRequest(),
                     request.kind(),
-                    request.subject(step.applied.after(), hierarchy).value(),
+                    request.subject(hierarchy).value(),
                     hierarchy.members(),
                     Route.from(before.owner(), request.on()),
                     Steps.of(signs(step, before)));
@@ -195,7 +194,7 @@ final class ServiceOperations {
         var operation = step.begin(
                 step.nextId(),
                 kind,
-                Hierarchies.wantedName(step.applied.after(), hierarchy).value(),
+                hierarchy.name().value(),
                 hierarchy.members(),
                 Route.from(before.owner(), null),
                 Steps.of(kind.isFailure() ? causes(step, hierarchy, before) : signs(step, before)));
@@ -303,7 +302,7 @@ final class ServiceOperations {
         /** The request that a command makes of this hierarchy; null if it makes none, or is about another hierarchy. */
         static @Nullable ServiceRequest of(Command command, Hierarchy hierarchy) {
             var request = of(command);
-            return request != null && hierarchy.members().contains(request.tag) ? request : null;
+            return request != null && hierarchy.isMeantBy(request.tag.value()) ? request : null;
         }
 
         private static @Nullable ServiceRequest of(Command command) {
@@ -319,12 +318,9 @@ final class ServiceOperations {
             return null;
         }
 
-        /** What the operation is named after. A resource that is stopped stays so during a move, and must not be said to run afterwards. */
-        Tag subject(ClusterState after, Hierarchy hierarchy) {
-            var resource = after.resources().get(tag);
-            return kind == OperationKind.REMOVE || resource == null || resource.wanted()
-                    ? tag
-                    : Hierarchies.wantedName(after, hierarchy);
+        /** What the operation is named after. Only a move is always about all of the service. */
+        Tag subject(Hierarchy hierarchy) {
+            return kind == OperationKind.SWITCHOVER ? hierarchy.name() : tag;
         }
 
         /** A switchover to the owner only cancels the one that is being prepared. */

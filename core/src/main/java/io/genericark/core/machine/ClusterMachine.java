@@ -34,6 +34,7 @@ import io.genericark.core.rules.membership.TimingChanges;
 import io.genericark.core.rules.membership.VoterChanges;
 import io.genericark.core.rules.releases.PendingReleases;
 import io.genericark.core.rules.scheduler.Handovers;
+import io.genericark.core.rules.scheduler.PartialServices;
 import io.genericark.core.rules.scheduler.PlacementScheduler;
 import io.genericark.core.rules.scheduler.PlannedMoves;
 import io.genericark.core.rules.scheduler.SchedulingScope;
@@ -41,6 +42,7 @@ import io.genericark.core.rules.services.OwnerCommands;
 import io.genericark.core.rules.services.PreflightCommands;
 import io.genericark.core.rules.services.RemovedStandbys;
 import io.genericark.core.rules.services.ResourceCommands;
+import io.genericark.core.rules.services.ServiceNames;
 import io.genericark.core.rules.services.StopRequests;
 import io.genericark.core.rules.services.UnprotectedServices;
 import io.genericark.core.state.ClusterState;
@@ -240,6 +242,7 @@ public final class ClusterMachine {
             case Command.UnsetParameters c -> ParameterCommands.unset(tx, c);
             case Command.SetPolicy c -> ResourceCommands.setPolicy(tx, c);
             case Command.SetFailover c -> PlacementCommands.setFailover(tx, c);
+            case Command.RenameService c -> ServiceNames.rename(tx, c);
             case Command.SetColocation c -> ColocationConstraints.set(tx, c);
             case Command.CompareAndSet c -> dispatch(tx, Settings.checked(tx.before, c));
             case Command.Together _ ->
@@ -264,6 +267,7 @@ public final class ClusterMachine {
             case Command.ClearFailures c -> ServiceCommands.clearFailures(tx, c);
             case Command.ConfirmReleased c -> ReleaseConfirmations.confirm(tx, c);
             case Command.ReleaseOver c -> PendingReleases.expire(tx, c);
+            case Command.ResumePart c -> PartialServices.resume(tx, c);
             case Command.TryAgain c -> PlacementRetries.tryAgain(tx, c);
             case Command.CountdownOver c -> Countdowns.expire(tx, c);
             case Command.StartDrill c -> DrillCommands.start(tx, c);

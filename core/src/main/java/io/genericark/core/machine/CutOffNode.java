@@ -3,6 +3,7 @@ package io.genericark.core.machine;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Action;
@@ -14,7 +15,9 @@ import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.PausedParts;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,11 +52,21 @@ public final class CutOffNode {
                         self,
                         node.incarnation(),
                         state.placementOf(hierarchy.key()).epoch(),
-                        hierarchy.key(),
+                        subject(state, hierarchy),
                         Action.QUICK_CHECK,
                         why,
                         silentMillis))
                 .toList();
+    }
+
+    /** The failure of a resource that is paused, or not critical, would move nothing. */
+    private static Tag subject(ClusterState state, Hierarchy hierarchy) {
+        var running = hierarchy.members().stream()
+                .filter(tag -> PausedParts.isToRun(state, tag))
+                .toList();
+        return Stream.concat(running.stream().filter(tag -> PausedParts.isCritical(state, tag)), running.stream())
+                .findFirst()
+                .orElse(hierarchy.key());
     }
 
     /** A suspicion is no obstacle: one cut link causes it for as long as it lasts, and the service is of no use where it is. */

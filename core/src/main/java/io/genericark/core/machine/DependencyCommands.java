@@ -16,6 +16,7 @@ import io.genericark.core.rules.candidates.ColocationConstraints;
 import io.genericark.core.rules.candidates.CopyObstacles;
 import io.genericark.core.rules.releases.UnreleasedResources;
 import io.genericark.core.rules.scheduler.AutomaticSwitchback;
+import io.genericark.core.rules.services.ServiceNames;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;
 import java.util.Objects;
@@ -53,6 +54,7 @@ final class DependencyCommands {
         tx.placements = tx.placements.without(Hierarchies.of(state, c.parent()).key());
         tx.placements = tx.placements.without(Hierarchies.of(state, c.child()).key());
         tx.depend(new Dependency(c.parent(), c.child()));
+        ServiceNames.joined(tx, state, c.parent(), c.child());
         var hierarchy = Hierarchies.of(tx.state(), c.parent());
         ColocationConstraints.requireOrderAfterJoin(tx.state(), hierarchy);
         tx.placement(hierarchy, joined);
@@ -65,6 +67,10 @@ final class DependencyCommands {
             }
         }
         tx.info(c.parent(), MessageId.DEPENDENCY_ADDED, c.parent(), c.child());
+        if (!hierarchy.name().equals(hierarchy.top())
+                && !Hierarchies.of(state, c.parent()).name().equals(hierarchy.name())) {
+            tx.info(c.parent(), MessageId.JOINED_SERVICE, c.parent(), hierarchy.name());
+        }
         AutomaticSwitchback.reconfigured(tx, c.parent());
     }
 
@@ -174,13 +180,15 @@ final class DependencyCommands {
     }
 
     static void undepend(ClusterTransaction tx, Command.Undepend c) {
+        var before = tx.state();
         var hierarchy = Hierarchies.of(
-                tx.state(), Preconditions.knownResource(tx, c.parent()).tag());
+                before, Preconditions.knownResource(tx, c.parent()).tag());
         var placement = tx.placement(hierarchy);
         if (!tx.maybeUndepend(new Dependency(c.parent(), c.child()))) {
             throw RejectedException.notFound(
                     "{} does not need {} directly; see: ark resource tree", c.parent(), c.child());
         }
+        ServiceNames.split(tx, before, c.parent(), c.child());
         tx.placements = tx.placements.without(hierarchy.key());
         for (var half : List.of(c.parent(), c.child())) {
             var theirs = Hierarchies.of(tx.state(), half);

@@ -48,7 +48,7 @@ final class DrillCommands {
         }
         var services = new TreeSet<Tag>();
         if (tx.has(Feature.DRILLS_GIVE_BACK)) {
-            DrillChecks.involved(tx.before, plan).forEach(each -> services.add(each.name()));
+            DrillChecks.involved(tx.before, plan).forEach(each -> services.add(each.top()));
         }
         var drill = Drill.requested(tx.index, plan, tx.askedBy, services);
         tx.drills = tx.drills.requested(drill);

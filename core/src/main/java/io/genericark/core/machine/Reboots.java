@@ -3,6 +3,7 @@ package io.genericark.core.machine;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.PartPause;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
@@ -68,12 +69,16 @@ public final class Reboots {
         if (!blocked.isEmpty()) {
             return Optional.of(Message.of("{}, and {} cannot be stopped", failure, blocked.firstKey()));
         }
-        var isLast =
-                placement.retries() >= state.policies().rules().failoverOf(tag).rebootAfter()
-                        && PlacementRetries.first(state, hierarchy).isPresent();
+        var retries = PlacementRetries.first(state, hierarchy).isPresent()
+                ? placement.retries()
+                : placement.parts().pauses().values().stream()
+                        .filter(pause -> pause.stage() == PartPause.Stage.FAILED)
+                        .mapToInt(PartPause::retries)
+                        .max()
+                        .orElse(0);
+        var isLast = retries >= state.policies().rules().failoverOf(tag).rebootAfter();
         return isLast
-                ? Optional.of(
-                        Message.of("restart {} of {} did not help: {}", placement.retries(), hierarchy.name(), failure))
+                ? Optional.of(Message.of("restart {} of {} did not help: {}", retries, hierarchy.name(), failure))
                 : Optional.empty();
     }
 

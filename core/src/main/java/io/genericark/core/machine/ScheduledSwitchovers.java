@@ -33,8 +33,7 @@ final class ScheduledSwitchovers {
 
     /** Schedules a switchover. It checks only the configuration, because everything else may be different by then. */
     static void schedule(ClusterTransaction tx, Command.ScheduleSwitchover c) {
-        Preconditions.knownResource(tx, c.tag());
-        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        var hierarchy = Preconditions.knownService(tx, c.tag());
         if (Preconditions.knownNode(tx, c.to()).role() == NodeRole.WITNESS) {
             throw RejectedException.because("{} cannot take it: {}", c.to(), Message.of("it is a witness"));
         }
@@ -44,15 +43,14 @@ final class ScheduledSwitchovers {
         forget(tx, hierarchy, _ -> true).forEach((tag, replaced) -> announceCancellation(tx, tag, replaced));
         put(
                 tx,
-                c.tag(),
+                tx.before.isServiceName(c.tag()) ? hierarchy.top() : c.tag(),
                 new ScheduledSwitchover(
                         c.to(), c.atMillis(), c.time(), c.reason(), c.overlook(), tx.index, Message.of("")));
         tx.info(c.tag(), MessageId.SWITCHOVER_SCHEDULED, c.tag(), c.to(), c.time(), c.tag());
     }
 
     static void cancel(ClusterTransaction tx, Command.CancelSwitchover c) {
-        Preconditions.knownResource(tx, c.tag());
-        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        var hierarchy = Preconditions.knownService(tx, c.tag());
         var cancelled = forget(tx, hierarchy, _ -> true);
         if (!PlannedMoves.maybeCancel(tx, hierarchy)
                 && !BlockedReleases.maybeCallOff(tx, hierarchy)

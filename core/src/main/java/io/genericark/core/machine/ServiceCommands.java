@@ -22,10 +22,13 @@ import io.genericark.core.rules.releases.FencedNodes;
 import io.genericark.core.rules.scheduler.AutomaticSwitchback;
 import io.genericark.core.rules.scheduler.BlockedReleases;
 import io.genericark.core.rules.scheduler.Handovers;
+import io.genericark.core.rules.scheduler.PartialServices;
 import io.genericark.core.rules.scheduler.PlannedMoves;
 import io.genericark.core.rules.services.StopRequests;
 import io.genericark.core.rules.services.UnprotectedServices;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.PausedParts;
 
 /**
  * Applies an operator's requests to start, stop, restart or move a service, and to clear its failures. They record what is wanted, or begin
@@ -35,8 +38,7 @@ final class ServiceCommands {
     private ServiceCommands() {}
 
     static void restore(ClusterTransaction tx, Command.Restore c) {
-        Preconditions.knownResource(tx, c.tag());
-        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        var hierarchy = Preconditions.knownService(tx, c.tag());
         var placement = tx.placement(hierarchy);
         if (c.on() != null) {
             UnprotectedServices.requireProtected(tx, hierarchy, c.tag());
@@ -58,7 +60,9 @@ final class ServiceCommands {
         tx.asked.addAll(hierarchy.members());
         FailoverLimits.requested(tx, hierarchy);
         var undecided = placement.phase() == Phase.OUT ? placement.preferring(null, placement.cause()) : placement;
-        var fresh = askedAgain(undecided, Message.of(MessageId.RESTORE_REQUESTED, c.tag()));
+        // If its failures were forgotten, the next one of a part would move a service that runs.
+        var runsInPart = !PausedParts.failed(tx.state(), hierarchy).isEmpty();
+        var fresh = runsInPart ? undecided : askedAgain(undecided, Message.of(MessageId.RESTORE_REQUESTED, c.tag()));
         if (c.on() == null) {
             tx.placement(hierarchy, fresh);
             tx.info(c.tag(), MessageId.RESTORE_REQUESTED, c.tag());
@@ -70,6 +74,7 @@ final class ServiceCommands {
             }
             tx.info(c.tag(), MessageId.RESTORE_REQUESTED_ON_NODE, c.tag(), c.on());
         }
+        PartialServices.retryNow(tx, hierarchy, Hierarchies.withDescendants(tx.state(), c.tag()));
         ReleaseConfirmations.asked(tx, hierarchy);
         if (c.on() == null || c.on().equals(placement.owner())) {
             BlockedReleases.maybeCallOff(tx, hierarchy);
@@ -77,13 +82,12 @@ final class ServiceCommands {
     }
 
     static void remove(ClusterTransaction tx, Command.Remove c) {
-        Preconditions.knownResource(tx, c.tag());
+        var hierarchy = Preconditions.knownService(tx, c.tag());
         var stopped = Hierarchies.withAncestors(tx.state(), c.tag());
         StopRequests.record(tx, stopped, c.reason());
         for (var tag : stopped) {
             tx.resource(Preconditions.knownResource(tx, tag).withGoal(DesiredState.OUT_OF_SERVICE));
         }
-        var hierarchy = Hierarchies.of(tx.state(), c.tag());
         ReleaseConfirmations.asked(tx, hierarchy);
         var untilBack = UnprotectedServices.untilBack(tx.placement(hierarchy));
         tx.info(
@@ -101,8 +105,7 @@ final class ServiceCommands {
 
     /** @param reason in place of the command's, which is always the text of a user */
     public static void switchover(ClusterTransaction tx, Command.Switchover c, Kind kind, Message reason) {
-        Preconditions.knownResource(tx, c.tag());
-        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        var hierarchy = Preconditions.knownService(tx, c.tag());
         UnprotectedServices.requireProtected(tx, hierarchy, c.tag());
         var placement = tx.placement(hierarchy);
         var requested = placement.preparing().filter(move -> move.kind().isRequest());
@@ -142,16 +145,16 @@ final class ServiceCommands {
         }
         ScheduledSwitchovers.forgetFailed(tx, hierarchy);
         ReleaseConfirmations.asked(tx, hierarchy);
-        tx.addEvent(Severity.INFO, c.tag(), Message.of("{}: {}", c.tag(), why));
+        var name = tx.has(Feature.STABLE_NAMES) ? hierarchy.name() : c.tag();
+        tx.addEvent(Severity.INFO, name, Message.of("{}: {}", name, why));
         if (isPrepared) {
             PlannedMoves.request(tx, hierarchy, kind, c.to(), why);
         }
     }
 
-    /** Restarts a hierarchy: its owner gets it again after the release, unless that node can no longer take it. */
+    /** Restarts a part, or else the hierarchy: its owner gets it again after the release, unless that node can no longer take it. */
     static void restart(ClusterTransaction tx, Command.Restart c) {
-        Preconditions.knownResource(tx, c.tag());
-        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        var hierarchy = Preconditions.knownService(tx, c.tag());
         UnprotectedServices.requireProtected(tx, hierarchy, c.tag());
         var placement = tx.placement(hierarchy);
         var owner = placement.owner();
@@ -166,7 +169,8 @@ final class ServiceCommands {
                     placement.cause(),
                     c.tag());
         }
-        var inability = Maintenance.inability(tx.state(), hierarchy, owner);
+        var isPart = c.extent() == Command.Restart.Extent.PART && PausedParts.canPause(tx.state(), c.tag());
+        var inability = isPart ? null : Maintenance.inability(tx.state(), hierarchy, owner);
         if (inability != null) {
             throw RejectedException.because(
                     "{} could not start {} again: {}. Next: ark switchover {} --to NODE",
@@ -177,16 +181,20 @@ final class ServiceCommands {
         }
         var requested = Message.of(MessageId.RESTART_REQUESTED, owner);
         var why = c.reason().isEmpty() ? requested : Message.of("{}: {}", requested, Message.literal(c.reason()));
-        tx.placement(hierarchy, placement.cleared(owner).releasing(owner, why, tx.atMillis));
+        if (isPart) {
+            PartialServices.restart(tx, hierarchy, c.tag());
+        } else {
+            tx.placement(hierarchy, placement.cleared(owner).releasing(owner, why, tx.atMillis));
+        }
         ReleaseConfirmations.asked(tx, hierarchy);
         tx.addEvent(Severity.INFO, c.tag(), Message.of("{}: {}", c.tag(), why));
     }
 
     static void clearFailures(ClusterTransaction tx, Command.ClearFailures c) {
-        Preconditions.knownResource(tx, c.tag());
-        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        var hierarchy = Preconditions.knownService(tx, c.tag());
         tx.asked.addAll(hierarchy.members());
         tx.placement(hierarchy, p -> askedAgain(p, Message.of("failures were cleared")));
+        PartialServices.retryNow(tx, hierarchy, hierarchy.members());
         Handovers.forget(tx, hierarchy);
         PlannedMoves.clear(tx, hierarchy);
         ReleaseConfirmations.asked(tx, hierarchy);

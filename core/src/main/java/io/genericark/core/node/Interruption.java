@@ -5,6 +5,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.ResourceState;
+import io.genericark.core.state.PausedParts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +50,7 @@ public record Interruption(
 
     /** Begins or ends the interruption of a resource that this node owns, by its state here and in the log. */
     public static void track(NodeStep step, Tag tag, Placement placement, ResourceState state) {
-        var resource = step.cluster.resources().get(tag);
-        var isToRun = placement.phase() == Phase.PLACED && resource != null && resource.wanted();
+        var isToRun = placement.phase() == Phase.PLACED && PausedParts.isToRun(step.cluster, tag);
         var isBelievedToRun =
                 isToRun && step.cluster.statusOf(tag, step.self).state().inService();
         var known = ofThisEpoch(step, tag);

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param rebootAfter after how many failed retries the machine reboots, if the service can run on no other; 0 for never. See {@code Reboots}
  * @param rtoMillis the longest outage with which a drill passes; 0 for no limit
  * @param failedStop of several resources in a hierarchy, one with {@code FENCE} is enough
+ * @param critical whether the failure of the resource is worth a failover of its service
  */
 @RecordBuilder
 public record FailoverPolicy(
@@ -26,14 +27,15 @@ public record FailoverPolicy(
         FailoverAnswer unanswered,
         int rebootAfter,
         long rtoMillis,
-        FailedStop failedStop)
+        FailedStop failedStop,
+        boolean critical)
         implements FailoverPolicyBuilder.With {
 
     /** The limit of {@code rebootAfter}: this many retries take more than half a day. */
     public static final int MOST_RETRIES = 100;
 
     public static final FailoverPolicy DEFAULT =
-            new FailoverPolicy(Failover.AUTOMATIC, 0, 600_000, FailoverAnswer.APPROVE, 0, 0, FailedStop.BLOCK);
+            new FailoverPolicy(Failover.AUTOMATIC, 0, 600_000, FailoverAnswer.APPROVE, 0, 0, FailedStop.BLOCK, true);
 
     /** Why an administrator may not set this policy; empty when it is valid. */
     public Optional<Message> problem() {

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param declined nodes, by incarnation, that an operator has not chosen: {@code AutomaticSwitchback} does not return there
  * @param restoredWith the parameters that resources run with, where others are configured by now
  * @param move the move that is being prepared, or was refused; null unless the phase is {@code PLACED}
+ * @param parts the resources that are restarted or retried while the others run
  */
 @RecordBuilder
 public record Placement(
@@ -47,7 +48,8 @@ public record Placement(
         ReleaseProgress release,
         SortedMap<NodeId, Long> declined,
         SortedMap<Tag, SortedMap<String, String>> restoredWith,
-        @Nullable PlannedMove move)
+        @Nullable PlannedMove move,
+        Parts parts)
         implements PlacementBuilder.With {
     private static final long FIRST_PAUSE_MILLIS = 10_000;
     private static final long LONGEST_PAUSE_MILLIS = 600_000;
@@ -66,7 +68,8 @@ public record Placement(
             ReleaseProgress.NONE,
             new TreeMap<>(),
             new TreeMap<>(),
-            null);
+            null,
+            Parts.NONE);
 
     public Placement {
         failedOn = Collections.unmodifiableSortedMap(new TreeMap<>(failedOn));
@@ -140,6 +143,7 @@ public record Placement(
                 .owner(null)
                 .incarnation(0)
                 .givingWay(givingWay.touched())
+                .parts(parts.afterRelease(atMillis))
                 .release(release.next())
                 .restoredWith(new TreeMap<>())
                 .build();
@@ -169,7 +173,9 @@ public record Placement(
     }
 
     public Placement cleared(NodeId node) {
-        return withFailedOn(SortedMaps.without(failedOn, node));
+        return with().failedOn(SortedMaps.without(failedOn, node))
+                .parts(parts.cleared(node))
+                .build();
     }
 
     /** Returns this placement without its failures and retries. */
@@ -177,6 +183,7 @@ public record Placement(
         return with().failedOn(new TreeMap<>())
                 .givingWay(givingWay.withRounds(0))
                 .retries(0)
+                .parts(parts.withoutFailures())
                 .build();
     }
 
@@ -197,12 +204,22 @@ public record Placement(
     public Placement joined(Placement other) {
         var both = new TreeMap<>(other.restoredWith);
         both.putAll(restoredWith);
-        return with().release(release.joined(other.release)).restoredWith(both).build();
+        return with().release(release.joined(other.release))
+                .restoredWith(both)
+                .parts(parts.joined(other.parts))
+                .build();
     }
 
     /** The move that nodes are preparing now. */
     public Optional<PlannedMove> preparing() {
         return Optional.ofNullable(move).filter(PlannedMove::isPreparing);
+    }
+
+    /** Whether the hierarchy, or a part that is down, has failed again after a retry. */
+    public boolean wasRetried() {
+        return retries > 0
+                || !parts.paused(pause -> pause.isFailure() && pause.retries() > 0)
+                        .isEmpty();
     }
 
     public boolean remembersFailures() {

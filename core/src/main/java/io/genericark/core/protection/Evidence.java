@@ -67,7 +67,7 @@ public record Evidence(Kind kind, long atMillis) {
     /** Only a run of the service's top resource counts, because that needs all the others. */
     private static Stream<Evidence> runs(
             ClusterState state, Hierarchy hierarchy, NodeId standby, List<Operation> history) {
-        var name = Hierarchies.wantedName(state, hierarchy);
+        var name = Hierarchies.wantedTop(state, hierarchy);
         var arrivals = history.stream()
                 .filter(operation -> operation.result() == OperationResult.DONE
                         && ENDS_IN_SERVICE.contains(operation.kind())

@@ -60,12 +60,12 @@ record Obstacles(ClusterState state, ClusterState after, NodeId owner) {
             return Optional.empty();
         }
         var node = state.node(standby);
-        var name = Hierarchies.wantedName(state, hierarchy);
+        var name = Hierarchies.wantedTop(state, hierarchy);
         var why = Message.of(
                 standby.equals(owner) ? "{} would not start it again: {}" : "{} would not take over: {}",
                 standby,
                 obstacle.why());
-        var inspect = Advice.of(Remedies.why(name));
+        var inspect = Advice.of(Remedies.why(hierarchy.name()));
         return Optional.of(
                 switch (obstacle.kind()) {
                     case RUNS_NO_SERVICES, NOT_EXTENDED -> noStandby(hierarchy);
@@ -96,7 +96,7 @@ record Obstacles(ClusterState state, ClusterState after, NodeId owner) {
                 .filter(node -> node.role() == NodeRole.VOTER && !node.id().equals(owner))
                 .min(Comparator.comparing(node -> node.presence() != MembershipState.JOINED))
                 .flatMap(node -> extension(hierarchy, node.id()))
-                .orElse(Remedies.decide("ark resource extend {} NODE:PRIORITY", hierarchy.name()));
+                .orElse(Remedies.decide("ark resource extend {} NODE:PRIORITY", hierarchy.top()));
         return new NotProtected(Reason.NO_STANDBY, Message.of("it is extended to no other node"), Advice.of(extend));
     }
 

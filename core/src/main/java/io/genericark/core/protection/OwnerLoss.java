@@ -81,7 +81,6 @@ final class OwnerLoss {
                 .or(() -> obstacles.closest(hierarchy))
                 .orElse(null);
         return new ServiceProtection(
-                Hierarchies.wantedName(state, hierarchy),
                 hierarchy,
                 owner,
                 standby,

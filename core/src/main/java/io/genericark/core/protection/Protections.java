@@ -62,8 +62,8 @@ public record Protections(SortedMap<Tag, ServiceProtection> services) {
 
     private Protections allReplacedBy(Protection verdict) {
         var replaced = new TreeMap<>(services);
-        replaced.replaceAll((_, each) -> new ServiceProtection(
-                each.name(), each.hierarchy(), each.owner(), each.standby(), verdict, each.risks()));
+        replaced.replaceAll((_, each) ->
+                new ServiceProtection(each.hierarchy(), each.owner(), each.standby(), verdict, each.risks()));
         return new Protections(replaced);
     }
 
@@ -93,8 +93,7 @@ public record Protections(SortedMap<Tag, ServiceProtection> services) {
                 Reason.NOT_RUNNING,
                 Message.of("it is not running"),
                 hasFailed ? Advice.choice("{}; if it fails again: {}", start, Remedies.why(hierarchy.name())) : start);
-        return new ServiceProtection(
-                Hierarchies.wantedName(state, hierarchy), hierarchy, null, null, verdict, List.of());
+        return new ServiceProtection(hierarchy, null, null, verdict, List.of());
     }
 
     /** The verdict on this service; empty if it should not run. */

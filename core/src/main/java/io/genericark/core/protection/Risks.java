@@ -44,7 +44,7 @@ final class Risks {
         cableFault().ifPresent(ofNode::add);
         Hierarchies.withPlacement(atLast, placement -> placement.phase() == Phase.OUT).stream()
                 .filter(this::isDisplaced)
-                .map(other -> Message.of("the failover would stop {}", Hierarchies.wantedName(state, other)))
+                .map(other -> Message.of("the failover would stop {}", other.name()))
                 .forEach(what -> ofNode.add(new Risk(Kind.STOPS_OTHER_SERVICE, what, simulation())));
     }
 
@@ -173,10 +173,12 @@ final class Risks {
         if (isCompared) {
             return Optional.empty();
         }
-        var name = Hierarchies.wantedName(state, hierarchy);
+        var top = Hierarchies.wantedTop(state, hierarchy);
         return Optional.of(new Risk(
                 Kind.FILES_NOT_COMPARED,
-                Message.of("no files of {} are compared between the nodes, except those that its kits name", name),
-                Advice.of(Remedies.decide("ark resource set {} --policy compare=PATH", name))));
+                Message.of(
+                        "no files of {} are compared between the nodes, except those that its kits name",
+                        hierarchy.name()),
+                Advice.of(Remedies.decide("ark resource set {} --policy compare=PATH", top))));
     }
 }

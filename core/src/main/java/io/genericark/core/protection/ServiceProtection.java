@@ -9,12 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The verdict on one service that should run, and what its failover would risk.
  *
- * @param name the resource by which operators know the service while it runs
  * @param owner null if no node has it
  * @param standby the node that would take over, or the one that a reason is about; null if there is none
  */
 public record ServiceProtection(
-        Tag name,
         Hierarchy hierarchy,
         @Nullable NodeId owner,
         @Nullable NodeId standby,
@@ -22,5 +20,9 @@ public record ServiceProtection(
         List<Risk> risks) {
     public ServiceProtection {
         risks = List.copyOf(risks);
+    }
+
+    public Tag name() {
+        return hierarchy.name();
     }
 }

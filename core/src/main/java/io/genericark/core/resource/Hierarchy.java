@@ -14,8 +14,15 @@ import java.util.SortedSet;
  * @param members at least one
  * @param roots the members that no other member needs
  * @param restoreOrder the members in the order in which they are restored: children first
+ * @param name what people call the service: the tag of a member, or a name that no resource has
  */
-public record Hierarchy(SortedSet<Tag> members, List<Tag> roots, List<Tag> restoreOrder) {
+public record Hierarchy(SortedSet<Tag> members, List<Tag> roots, List<Tag> restoreOrder, Tag name) {
+
+    /** A hierarchy that is named after its top resource. */
+    Hierarchy(SortedSet<Tag> members, List<Tag> roots, List<Tag> restoreOrder) {
+        this(members, roots, restoreOrder, roots.isEmpty() ? members.first() : roots.getFirst());
+    }
+
     public Hierarchy {
         members = Collections.unmodifiableSortedSet(members);
         roots = List.copyOf(roots);
@@ -45,8 +52,17 @@ public record Hierarchy(SortedSet<Tag> members, List<Tag> roots, List<Tag> resto
         return false;
     }
 
-    /** The name that people know it by: its first root. */
-    public Tag name() {
+    /** Its first root, whose priorities and switchback policy apply to all of it. */
+    public Tag top() {
         return roots.getFirst();
+    }
+
+    /** Whether this is its name, or the tag of a member. */
+    public boolean isMeantBy(String word) {
+        return name.value().equals(word) || (!word.isBlank() && members.contains(new Tag(word)));
+    }
+
+    public Hierarchy named(Tag other) {
+        return new Hierarchy(members, roots, restoreOrder, other);
     }
 }

@@ -1,5 +1,6 @@
 package io.genericark.core.rules;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
@@ -39,10 +40,25 @@ public final class Preconditions {
 
     public static Resource knownResource(ClusterTransaction tx, Tag tag) {
         var resource = tx.resources.get(tag);
+        if (resource == null && tx.before.isServiceName(tag)) {
+            throw RejectedException.notFound(
+                    "{} is a service. Next: name one of its resources: {}",
+                    tag,
+                    Message.words(Hierarchies.of(tx.before, tag).members()));
+        }
         if (resource == null) {
             throw RejectedException.notFound("there is no resource {}; see: ark resource list", tag);
         }
         return resource;
+    }
+
+    /** The hierarchy of this resource, or the one with this name. */
+    public static Hierarchy knownService(ClusterTransaction tx, Tag tag) {
+        var state = tx.state();
+        if (!state.isServiceName(tag)) {
+            knownResource(tx, tag);
+        }
+        return Hierarchies.of(state, tag);
     }
 
     /** The hierarchy, if this incarnation of the node owns it under this epoch. */

@@ -211,9 +211,32 @@ public record ClusterState(
         return Objects.requireNonNull(nodes.get(id));
     }
 
-    /** The placement of the hierarchy that the resource belongs to. */
+    /** The placement of the hierarchy that the resource belongs to, or that has this name. */
     public Placement placementOf(Tag tag) {
-        return placements.getOrDefault(DependencyGraph.of(dependencies).key(tag), Placement.NONE);
+        return placements.getOrDefault(DependencyGraph.of(dependencies).key(member(tag)), Placement.NONE);
+    }
+
+    /** Whether this is the tag of a resource or the name of a service. */
+    public boolean knows(Tag tag) {
+        return resources.containsKey(member(tag));
+    }
+
+    /** Whether this is the name of a service, and no tag. It then stands for all resources of that service. */
+    public boolean isServiceName(Tag tag) {
+        return !member(tag).equals(tag);
+    }
+
+    /** The tag itself; for the name of a service, one of its resources. */
+    Tag member(Tag tag) {
+        var names = policies.rules().names();
+        if (!names.isEmpty() && !resources.containsKey(tag)) {
+            for (var each : names.entrySet()) {
+                if (each.getValue().equals(tag)) {
+                    return each.getKey();
+                }
+            }
+        }
+        return tag;
     }
 
     /** True when the operator wants any of these resources in service. */

@@ -143,6 +143,12 @@ public enum Feature {
     OLD_FAILURES_HEAL(11),
     /** The state has the mark that the last owner of a resource has left in its data directory. */
     DATA_MARKS(11),
+
+    /** A service keeps its name when a part is added or split off. */
+    STABLE_NAMES(11),
+
+    /** A resource that fails or is restarted stops only what needs it, unless another node would run more. */
+    PARTIAL_SERVICES(11),
     ;
 
     /** The newest format level that this version knows. A cluster below it has not finished its upgrade. */

@@ -21,9 +21,11 @@ public final class Hierarchies {
 
     private Hierarchies() {}
 
-    /** The hierarchy that this resource belongs to. */
+    /** The hierarchy that this resource belongs to, or that has this name. */
     public static Hierarchy of(ClusterState state, Tag tag) {
-        return graph(state).hierarchy(tag);
+        var hierarchy = graph(state).hierarchy(state.member(tag));
+        var name = state.policies().rules().names().get(hierarchy.key());
+        return name == null ? hierarchy : hierarchy.named(name);
     }
 
     /** All hierarchies, in the order of their keys. */
@@ -67,17 +69,17 @@ public final class Hierarchies {
         return isWanted(state, tag) && parents(state, tag).stream().noneMatch(p -> isWanted(state, p));
     }
 
-    /** The name of a hierarchy while it is in service: the first wanted member that no other wanted member needs. */
-    public static Tag wantedName(ClusterState state, Hierarchy hierarchy) {
+    /** The first wanted member that no other wanted member needs. A start of it starts nothing that an operator has stopped. */
+    public static Tag wantedTop(ClusterState state, Hierarchy hierarchy) {
         for (var tag : hierarchy.members()) {
             if (isWantedRoot(state, tag)) {
                 return tag;
             }
         }
-        return hierarchy.name();
+        return hierarchy.top();
     }
 
-    private static boolean isWanted(ClusterState state, Tag tag) {
+    static boolean isWanted(ClusterState state, Tag tag) {
         var resource = state.resources().get(tag);
         return resource != null && resource.wanted();
     }
@@ -98,20 +100,20 @@ public final class Hierarchies {
 
     /** The resource and everything that it needs, directly or not. */
     public static SortedSet<Tag> withDescendants(ClusterState state, Tag tag) {
-        return DependencyGraph.reach(tag, t -> children(state, t));
+        return state.isServiceName(tag)
+                ? of(state, tag).members()
+                : DependencyGraph.reach(tag, t -> children(state, t));
     }
 
     /** The resource and everything that needs it, directly or not. */
     public static SortedSet<Tag> withAncestors(ClusterState state, Tag tag) {
-        return DependencyGraph.reach(tag, t -> parents(state, t));
+        return state.isServiceName(tag) ? of(state, tag).members() : DependencyGraph.reach(tag, t -> parents(state, t));
     }
 
     /** Those of these resources that are wanted and in service, other than the named ones and what they need. */
     public static SortedSet<Tag> runningApartFrom(ClusterState state, Collection<Tag> tags, Collection<Tag> named) {
         var others = new TreeSet<>(tags);
-        named.stream()
-                .filter(state.resources()::containsKey)
-                .forEach(tag -> others.removeAll(withDescendants(state, tag)));
+        named.stream().filter(state::knows).forEach(tag -> others.removeAll(withDescendants(state, tag)));
         others.removeIf(tag -> {
             var resource = state.resources().get(tag);
             var owner = state.placementOf(tag).owner();

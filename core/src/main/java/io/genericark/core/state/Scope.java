@@ -55,6 +55,10 @@ public final class Scope {
         var redefined = before.with()
                 .resources(after.resources())
                 .dependencies(after.dependencies())
+                .policies(before.policies()
+                        .withRules(before.policies()
+                                .rules()
+                                .withNames(after.policies().rules().names())))
                 .build();
         return ofChanges(redefined, after).plus(List.of(tag));
     }

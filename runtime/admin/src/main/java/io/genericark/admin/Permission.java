@@ -167,6 +167,7 @@ public enum Permission {
             case Command.SetFailover _ -> CHANGE;
             case Command.SetColocation _ -> CHANGE;
             case Command.SetReplication _ -> CHANGE;
+            case Command.RenameService _ -> CHANGE;
             case Command.Depend _ -> CHANGE;
             case Command.Undepend _ -> CHANGE;
             case Command.Extend _ -> CHANGE;

@@ -62,6 +62,7 @@ public final class CommandDescription {
             case Command.SetPolicy c -> "set the policy of " + c.tag();
             case Command.SetFailover c -> "set the failover policy of " + c.tag();
             case Command.SetColocation c -> "set the colocation of " + c.tag();
+            case Command.RenameService c -> "rename the service " + c.tag() + " to " + c.name();
             case Command.CompareAndSet c -> of(c.change());
             case Command.Together c ->
                 c.changes().stream().map(CommandDescription::of).collect(Collectors.joining("; "));

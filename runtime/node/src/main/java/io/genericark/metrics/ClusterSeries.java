@@ -16,6 +16,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.HealthVerdict;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.PausedParts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -104,6 +105,7 @@ final class ClusterSeries {
         series.addFlag(Metric.WANTED, state.anyWanted(hierarchy), name);
         series.addFlag(Metric.IN_SERVICE, view.inService(hierarchy, placement), name);
         series.addFlag(Metric.SERVING, view.isServing(hierarchy, placement), name);
+        series.add(Metric.PARTS_DOWN, PausedParts.down(state, hierarchy).size(), name);
         series.addFlag(Metric.UNPROTECTED, placement.phase() == Phase.UNPROTECTED, name);
         series.add(Metric.FAILED_NODES, placement.failedOn().size(), name);
         for (var node : state.nodes().keySet()) {

@@ -124,6 +124,11 @@ public enum Metric {
             "ark_hierarchy_serving",
             "1 if the resource that names the hierarchy is in service, with all others that are wanted, otherwise 0.",
             "hierarchy"),
+    PARTS_DOWN(
+            Kind.GAUGE,
+            "ark_hierarchy_parts_down",
+            "The resources that are down while the rest of the hierarchy runs, because they or what they need have failed.",
+            "hierarchy"),
     OWNER(
             Kind.GAUGE,
             "ark_hierarchy_owner",

@@ -14,7 +14,7 @@ record ProtectionSeries(Protections protections, Series series) {
 
     void add() {
         for (var service : protections.services().values()) {
-            var name = service.hierarchy().name();
+            var name = service.name();
             series.addChoice(Metric.PROTECTION, word(service.verdict()), VERDICTS, name);
             if (service.verdict() instanceof Protection.NotProtected verdict) {
                 series.add(Metric.PROTECTION_REASON, 1, name, verdict.reason().word());

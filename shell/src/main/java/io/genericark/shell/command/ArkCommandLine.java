@@ -21,6 +21,7 @@ import io.genericark.shell.command.node.NodeCommand;
 import io.genericark.shell.command.resource.DataCommand;
 import io.genericark.shell.command.resource.FailoverCommand;
 import io.genericark.shell.command.resource.ResourceCommand;
+import io.genericark.shell.command.resource.ServiceCommand;
 import io.genericark.shell.command.resource.SwitchoverCommand;
 import io.genericark.shell.command.status.AlertCommand;
 import io.genericark.shell.command.status.DiffCommand;
@@ -63,6 +64,7 @@ public final class ArkCommandLine {
             SwitchoverCommand.class,
             FailoverCommand.class,
             ResourceCommand.class,
+            ServiceCommand.class,
             NodeCommand.class,
             DataCommand.class,
             SimulateCommand.class,

@@ -30,7 +30,7 @@ public record ChangePlan(List<Change> changes, List<Kept> kept, List<Step> steps
     /** When changed parameters of running resources take effect. */
     public enum NewParameters {
         AT_NEXT_RESTORE,
-        /** Changed parameters apply at once: the hierarchies of their resources are restarted. */
+        /** Changed parameters apply at once: their resources are restarted, with what needs them. */
         NOW
     }
 
@@ -65,6 +65,7 @@ public record ChangePlan(List<Change> changes, List<Kept> kept, List<Step> steps
         placement.policies();
         services.leaveNodes();
         services.joinHierarchies();
+        placement.names();
         placement.colocations();
         services.standBy();
         services.start();

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param goals whether a resource is wanted in service; open for those that are missing here
  * @param monitoring whether a resource is monitored; on or open for those that are missing here
  * @param modes the modes of nodes; online or open for those that are missing here
- * @param rules the sites of nodes, open for those that are missing; the failover and colocation policies of the resources
+ * @param rules the sites of nodes, open for those that are missing; the failover and colocation policies of the resources; the names
+ *     of services, open for those that are missing
  * @param replication the policies that differ from the default
  * @param fencing how lost nodes are shut down; null when they are not, or when that is open
  */
@@ -203,7 +204,7 @@ public record Definition(
                 goals,
                 monitoring,
                 moved(modes, place),
-                new PlacementRules(moved(rules.sites(), place), rules.failover(), rules.colocations()),
+                rules.withSites(moved(rules.sites(), place)),
                 replication,
                 fencing == null ? null : onNodes(fencing, place));
     }

@@ -12,28 +12,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a tag stands for in a stop or a maintenance. A resource of the kit {@code group} includes its members; any other stands for itself.
+ * What a tag stands for in a stop or a maintenance. A resource of the kit {@code group} includes its members, and the name of a service
+ * all its resources; any other stands for itself.
  * The core knows no groups. Pure.
  *
- * @param tags the members in the order of their starts, and then the tag itself
+ * @param tags the resources in the order of their starts
  * @param lowest those of them that need none of the others; all stop with these
  * @param strays the listed members that are not below their group, or do not exist
  */
-public record Group(List<Tag> tags, List<Tag> lowest, Set<String> strays) {
+public record Group(Tag name, List<Tag> tags, List<Tag> lowest, Set<String> strays) {
     public static Group only(Tag tag) {
-        return new Group(List.of(tag), List.of(tag), Set.of());
+        return new Group(tag, List.of(tag), List.of(tag), Set.of());
     }
 
-    /** A whole service, which ends with the resource that names it. */
-    public static Group of(ClusterState state, Hierarchy service, Tag name) {
+    public static Group of(ClusterState state, Hierarchy service) {
         var order = service.restoreOrder();
-        var others = order.stream().filter(tag -> !tag.equals(name));
         var lowest =
                 order.stream().filter(tag -> Hierarchies.children(state, tag).isEmpty());
-        return new Group(Stream.concat(others, Stream.of(name)).toList(), lowest.toList(), Set.of());
+        return new Group(service.name(), order, lowest.toList(), Set.of());
     }
 
     public static Group of(ClusterState state, Tag tag) {
+        if (state.isServiceName(tag)) {
+            return of(state, Hierarchies.of(state, tag));
+        }
         if (!hasMembers(state.resources().get(tag))) {
             return only(tag);
         }
@@ -56,11 +58,7 @@ public record Group(List<Tag> tags, List<Tag> lowest, Set<String> strays) {
                 .filter(each -> Hierarchies.withDescendants(state, each).stream()
                         .noneMatch(lower -> !lower.equals(each) && included.contains(lower)))
                 .toList();
-        return new Group(tags, lowest, strays);
-    }
-
-    public Tag name() {
-        return tags.getLast();
+        return new Group(tag, tags, lowest, strays);
     }
 
     public static boolean hasMembers(@Nullable Resource resource) {

@@ -3,13 +3,14 @@ package io.genericark.shell.definition;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Colocation;
+import io.genericark.core.state.Hierarchies;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
-/** Changes of sites, colocations, and failover and replication policies. Only a colocation can move a service. */
+/** Changes of sites, names, colocations, and failover and replication policies. Only a colocation can move a service. */
 record PlacementChanges(DryRunChanges changes, Definition wanted, Surplus surplus, Wording wording) {
     void sites() {
         var now = changes.state().policies().rules().sites();
@@ -26,6 +27,16 @@ record PlacementChanges(DryRunChanges changes, Definition wanted, Surplus surplu
                 changes.add(Change.Kind.CHANGE, node, "no longer in site " + site, new Command.SetSite(node, ""));
             } else {
                 changes.keep(node, "in site " + site);
+            }
+        });
+    }
+
+    /** Plans the names of the services, once they have all their parts. */
+    void names() {
+        wanted.rules().names().forEach((key, name) -> {
+            var now = Hierarchies.of(changes.state(), key).name();
+            if (!now.equals(name)) {
+                changes.add(Change.Kind.CHANGE, now, "called " + name, new Command.RenameService(key, name));
             }
         });
     }

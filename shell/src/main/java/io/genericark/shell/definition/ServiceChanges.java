@@ -189,7 +189,7 @@ record ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus)
         }
         var order = Comparator.<NodeId>comparingInt(node -> owners.contains(node) ? 0 : 1)
                 .thenComparing(
-                        node -> resource(running.getFirst().name()).priorities().getOrDefault(node, Integer.MAX_VALUE));
+                        node -> resource(running.getFirst().top()).priorities().getOrDefault(node, Integer.MAX_VALUE));
         state().nodes().keySet().stream()
                 .filter(node -> isExtended(members, node))
                 .filter(node -> running.stream().allMatch(h -> isOn(h, node) || canTake(h, node)))
@@ -244,7 +244,7 @@ record ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus)
     private NodeId target(Hierarchy hierarchy, NodeId owner) {
         return state().nodes().keySet().stream()
                 .filter(node -> mayStay(hierarchy, node) && canTake(hierarchy, node))
-                .min(Comparator.comparing(node -> priorities(hierarchy.name()).getOrDefault(node, Integer.MAX_VALUE)))
+                .min(Comparator.comparing(node -> priorities(hierarchy.top()).getOrDefault(node, Integer.MAX_VALUE)))
                 .orElseThrow(() -> new ImpossibleChangeException(
                         Rejection.Kind.REFUSED,
                         hierarchy.name() + " runs on " + owner
@@ -334,12 +334,9 @@ record ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus)
     void restart() {
         for (var hierarchy : Hierarchies.all(state())) {
             var placement = state().placementOf(hierarchy.key());
-            if (!placement.restoredWith().isEmpty()) {
+            for (var restart : Restarts.of(state(), placement.restoredWith().keySet(), "")) {
                 changes.add(
-                        Change.Kind.RESTART,
-                        hierarchy.name(),
-                        "with its new parameters on " + placement.owner(),
-                        new Command.Restart(hierarchy.name()));
+                        Change.Kind.RESTART, restart.tag(), "with its new parameters on " + placement.owner(), restart);
             }
         }
     }

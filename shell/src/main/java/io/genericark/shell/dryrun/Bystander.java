@@ -6,6 +6,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.PausedParts;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -42,7 +43,7 @@ public record Bystander(Tag tag, Fate fate) {
             var now = dryRun.submit(command).state();
             others.stream()
                     .filter(tag -> now.resources().containsKey(tag)
-                            && now.placementOf(tag).phase() == Phase.RELEASING)
+                            && (now.placementOf(tag).phase() == Phase.RELEASING || !PausedParts.isToRun(now, tag)))
                     .forEach(released::add);
             dryRun.finishMoves();
         }

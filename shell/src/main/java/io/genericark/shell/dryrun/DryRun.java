@@ -8,6 +8,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.Rejection;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.placement.PartPause;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
@@ -15,6 +16,7 @@ import io.genericark.core.resource.ResourceState;
 import io.genericark.core.rules.data.ReplicationForecast;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.PausedParts;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -125,6 +127,7 @@ public final class DryRun {
     private static boolean asksTheSame(Placement one, Placement other) {
         return one.phase() == other.phase()
                 && one.epoch() == other.epoch()
+                && one.parts().equals(other.parts())
                 && one.release().asked() == other.release().asked();
     }
 
@@ -201,12 +204,17 @@ public final class DryRun {
             return;
         }
         for (var tag : order.reversed()) {
-            if (isIn(tag, owner) && !isWanted(tag)) {
+            if (isIn(tag, owner) && !PausedParts.isToRun(state, tag)) {
                 report(placement, owner, tag, ResourceState.OSU);
             }
         }
+        placement.parts().pauses().forEach((tag, pause) -> {
+            if (pause.stage() == PartPause.Stage.RESTART) {
+                apply(new Command.ResumePart(owner, placement.incarnation(), placement.epoch(), tag, pause.since()));
+            }
+        });
         for (var tag : order) {
-            if (!isIn(tag, owner) && isWanted(tag)) {
+            if (!isIn(tag, owner) && PausedParts.isToRun(state, tag)) {
                 report(placement, owner, tag, ResourceState.ISP);
             }
         }

@@ -62,8 +62,8 @@ public record Impact(Kind kind, Tag service) {
 
     public static List<Impact> between(ClusterState before, ClusterState after) {
         return Hierarchies.all(after).stream()
-                .flatMap(hierarchy -> kinds(before, after, hierarchy).stream()
-                        .map(kind -> new Impact(kind, Hierarchies.wantedName(after, hierarchy))))
+                .flatMap(hierarchy ->
+                        kinds(before, after, hierarchy).stream().map(kind -> new Impact(kind, hierarchy.name())))
                 .toList();
     }
 
@@ -227,7 +227,7 @@ public record Impact(Kind kind, Tag service) {
             case OLD_PARAMETERS ->
                 Message.of(
                         "{} will be checked and recovered with the parameters of its last start. If you have applied the new ones by"
-                                + " hand, that starts a second copy. Next: stop it by hand, then: ark resource restart {}",
+                                + " hand, that starts a second copy. Next: stop it by hand, then: ark resource restart {} --service",
                         service,
                         service);
             case UNORDERED ->

@@ -50,7 +50,7 @@ public record ProtectionChanges(List<Message> warnings, List<Message> notes) {
     }
 
     private static boolean wasProtected(ClusterState before, Protections earlier, Tag tag) {
-        return before.resources().containsKey(tag)
+        return before.knows(tag)
                 && earlier.of(Hierarchies.of(before, tag))
                         .filter(service -> service.verdict() instanceof Protection.Protected)
                         .isPresent();

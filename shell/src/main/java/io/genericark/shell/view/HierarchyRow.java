@@ -4,6 +4,7 @@ import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.health.ReleaseProblems;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.PausedParts;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
  * @param triedAgainInMillis about how long until the next retry; -1 when none is pending
  * @param waitsFor releases of lost nodes that must end before anything is restored; empty when there are none
  * @param blocked what its owner could not take out of service, with the reason; it may still run there
+ * @param partsDown the wanted resources that it runs without, because they or what they need have failed
  */
 public record HierarchyRow(
         String name,
@@ -38,9 +40,11 @@ public record HierarchyRow(
         int retries,
         long triedAgainInMillis,
         String waitsFor,
-        Map<String, String> blocked) {
+        Map<String, String> blocked,
+        List<String> partsDown) {
     public HierarchyRow {
         members = List.copyOf(members);
+        partsDown = List.copyOf(partsDown);
         failedOn = new TreeMap<>(failedOn);
         blocked = new TreeMap<>(blocked);
     }
@@ -68,6 +72,7 @@ public record HierarchyRow(
                 placement.retries(),
                 snapshot.millisToRetry(hierarchy),
                 ReleaseProblems.awaited(snapshot.view(), hierarchy.key()),
-                blocked);
+                blocked,
+                PausedParts.down(state, hierarchy).stream().map(Tag::value).toList());
     }
 }

@@ -11,9 +11,11 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.PausedParts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * A node as views show it.
@@ -78,9 +80,15 @@ public record NodeRow(
     }
 
     private static List<Tag> served(ClusterSnapshot snapshot, Hierarchy hierarchy) {
+        Predicate<Tag> runs =
+                tag -> snapshot.isWanted(tag) && snapshot.stateOf(tag).inService();
         return snapshot.stateOf(hierarchy.name()).inService()
                 ? List.of(hierarchy.name())
-                : Hierarchies.wantedRoots(snapshot.state(), hierarchy);
+                : hierarchy.members().stream()
+                        .filter(tag -> runs.test(tag)
+                                && Hierarchies.parents(snapshot.state(), tag).stream()
+                                        .noneMatch(runs))
+                        .toList();
     }
 
     private static List<Hierarchy> owned(ClusterSnapshot snapshot, ClusterNode node) {
@@ -90,7 +98,7 @@ public record NodeRow(
                     var isThere = placement.isUnprotectedOn(node.id())
                             || (placement.phase() == Phase.PLACED
                                     && placement.isOwnedBy(node.id(), node.incarnation()));
-                    return isThere && snapshot.inService(hierarchy, placement);
+                    return isThere && PausedParts.isRestInService(snapshot.state(), hierarchy, node.id());
                 })
                 .toList();
     }

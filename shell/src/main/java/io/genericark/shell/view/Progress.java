@@ -6,11 +6,13 @@ import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.advice.ReleaseAdvice;
+import io.genericark.core.command.Command;
 import io.genericark.core.health.FencingProblems;
 import io.genericark.core.health.HealthProblems;
 import io.genericark.core.health.KitProblems;
 import io.genericark.core.health.ReleaseProblems;
 import io.genericark.core.health.ServiceProblems;
+import io.genericark.core.placement.PartPause;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.CheckVerdict;
@@ -20,6 +22,7 @@ import io.genericark.core.resource.ResourceStatus;
 import io.genericark.core.rules.data.Elections;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.PausedParts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,14 +76,40 @@ public sealed interface Progress {
 
     /** The progress of a start, which is done when the resource and what it needs are in service, on the given node or on any. */
     static Progress toService(ClusterSnapshot snapshot, Tag tag, @Nullable NodeId on) {
+        return toRunning(snapshot, tag, Hierarchies.withDescendants(snapshot.state(), tag), on, snapshot.isWanted(tag));
+    }
+
+    /** The progress of a restart, which is done when everything runs again that it has stopped. */
+    static Progress restarted(ClusterSnapshot snapshot, Command.Restart restart, @Nullable NodeId on) {
         var state = snapshot.state();
-        if (!snapshot.isWanted(tag)) {
+        var tag = restart.tag();
+        return restart.extent() == Command.Restart.Extent.PART && PausedParts.canPause(state, tag)
+                ? toRunning(snapshot, tag, PausedParts.affectedBy(state, List.of(tag)), on, snapshot.isWanted(tag))
+                : toWholeService(snapshot, tag, on);
+    }
+
+    /** The progress of a move, which is done when all that is wanted of the service runs. */
+    static Progress toWholeService(ClusterSnapshot snapshot, Tag tag, @Nullable NodeId on) {
+        var service = Hierarchies.of(snapshot.state(), tag);
+        return toRunning(
+                snapshot,
+                service.name(),
+                service.members(),
+                on,
+                snapshot.state().anyWanted(service));
+    }
+
+    private static Progress toRunning(
+            ClusterSnapshot snapshot, Tag tag, SortedSet<Tag> parts, @Nullable NodeId on, boolean isWanted) {
+        var state = snapshot.state();
+        if (!isWanted) {
             return new Failed(Message.of("{} was removed by another command. Next: ark history events", tag));
         }
-        var members = Hierarchies.withDescendants(state, tag);
+        var members = new TreeSet<>(parts);
+        members.removeIf(member -> !snapshot.isWanted(member));
         var placement = state.placementOf(tag);
         var service = Hierarchies.of(state, tag);
-        var name = service.roots().contains(tag) ? tag : service.name();
+        var name = service.name();
         return switch (placement.phase()) {
             case OUT -> {
                 if (state.isStopped()) {
@@ -120,17 +150,18 @@ public sealed interface Progress {
 
     /** The progress of a switchover, which another command may cancel while it is prepared. */
     static Progress switchedOver(ClusterSnapshot before, ClusterSnapshot now, Tag tag, NodeId to) {
-        if (now.isWanted(tag) && before.isWanted(tag)) {
+        var service = Hierarchies.of(now.state(), tag);
+        if (now.state().anyWanted(service) && before.state().anyWanted(service)) {
             var placement = now.state().placementOf(tag);
             var hasStayed = placement.phase() == Phase.PLACED
                     && placement.epoch() == before.state().placementOf(tag).epoch();
             if (hasStayed && placement.move() == null && !to.equals(placement.owner())) {
                 return new Failed(Message.joined(List.of(
-                        Message.of(MessageId.SWITCHOVER_CANCELLED, tag, to),
-                        toService(now, tag, null).message())));
+                        Message.of(MessageId.SWITCHOVER_CANCELLED, service.name(), to),
+                        toWholeService(now, tag, null).message())));
             }
         }
-        return toService(now, tag, to);
+        return toWholeService(now, tag, to);
     }
 
     /** The progress of a hierarchy with a planned move: it is being prepared, or has failed. */
@@ -178,6 +209,21 @@ public sealed interface Progress {
         if (held.isPresent()) {
             return new Failed(held.get().message());
         }
+        var state = snapshot.state();
+        var parts = state.placementOf(tag).parts();
+        var restarted = PausedParts.affectedBy(state, parts.paused(pause -> pause.stage() == PartPause.Stage.RESTART));
+        if (!Collections.disjoint(restarted, members)) {
+            return ReleaseProblems.blocked(state, tag).stream()
+                    .<Progress>map(blocked -> new Failed(blocked.message()))
+                    .findFirst()
+                    .orElse(new Going(Message.of("{} is being stopped on {}", tag, owner)));
+        }
+        if (!waiting.isEmpty()
+                && PausedParts.affectedBy(state, parts.paused(PartPause::holds)).containsAll(waiting)) {
+            return new Failed(ServiceProblems.inPart(snapshot.view(), Hierarchies.of(state, tag))
+                    .orElseThrow()
+                    .message());
+        }
         if (!waiting.isEmpty()) {
             return new Going(Message.of(
                     "{} is being started on {}: {} of {} in service, {} next",
@@ -197,6 +243,9 @@ public sealed interface Progress {
                     tag));
         }
         var done = Message.of("{} is in service on {}", tag, owner);
+        if (!snapshot.isWanted(tag)) { // the service is named after a resource that is stopped
+            done = Message.of("{}, except {} (stopped)", done, tag);
+        }
         for (var member : members) {
             var status = owner == null ? ResourceStatus.OUT : snapshot.state().statusOf(member, owner);
             if (status.verdict() == CheckVerdict.UNKNOWN) {

@@ -85,7 +85,7 @@ public record ProtectionRow(
         var unknown = new Protection.Unknown(
                 Message.of(MessageId.NO_QUORUM, snapshot.report().node()),
                 Advice.of(Remedies.inspect("ark cluster quorum")));
-        return new ServiceProtection(service.name(), service.hierarchy(), service.owner(), null, unknown, List.of());
+        return new ServiceProtection(service.hierarchy(), service.owner(), null, unknown, List.of());
     }
 
     private static ProtectionRow of(ClusterSnapshot snapshot, ServiceProtection judged) {
@@ -100,7 +100,7 @@ public record ProtectionRow(
                         service,
                         Verdict.NOT_PROTECTED,
                         not.reason().word(),
-                        unprotectedMillis(snapshot, service.hierarchy().name()),
+                        unprotectedMillis(snapshot, service.name()),
                         not.why(),
                         advice(snapshot, service, not));
         };
@@ -126,7 +126,7 @@ public record ProtectionRow(
             Message why,
             Advice advice) {
         return new ProtectionRow(
-                service.hierarchy().name().value(),
+                service.name().value(),
                 service.name().value(),
                 verdict,
                 Objects.toString(service.standby(), ""),

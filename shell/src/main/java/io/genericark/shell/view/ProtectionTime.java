@@ -28,7 +28,7 @@ public record ProtectionTime(String name, long notProtectedMillis, long unknownM
                 .forEach(hierarchy -> recordedNames.put(hierarchy.name(), new TreeSet<>(hierarchy.members())));
         periods.stream()
                 .flatMap(period -> period.notProtected().stream())
-                .filter(name -> !state.resources().containsKey(name))
+                .filter(name -> !state.knows(name))
                 .forEach(deleted -> recordedNames.put(deleted, Set.of(deleted)));
         var sorted = periods.stream()
                 .sorted(Comparator.comparingLong(ProtectionPeriod::fromMillis))

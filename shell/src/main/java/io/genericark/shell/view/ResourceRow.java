@@ -11,6 +11,7 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.resource.ResourceStatus;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.PausedParts;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -102,10 +103,22 @@ public record ResourceRow(
                         .isPresent()) {
             return NOTHING;
         }
-        if (phase == Phase.PLACED && snapshot.isWanted(tag) != in) {
+        var state = snapshot.state();
+        var retry = snapshot.view().millisToRetry(tag);
+        if (retry >= 0) {
+            return Message.of("next retry {}", DurationText.in(retry));
+        }
+        var missing = PausedParts.failed(state, Hierarchies.of(state, tag)).stream()
+                .filter(part -> !part.equals(tag)
+                        && PausedParts.affectedBy(state, List.of(part)).contains(tag))
+                .toList();
+        if (!in && !missing.isEmpty()) {
+            return Message.of("waits for {}", Message.words(missing));
+        }
+        if (phase == Phase.PLACED && PausedParts.isToRun(state, tag) != in) {
             return Message.of(in ? "being removed" : "being restored");
         }
-        return tag.equals(Hierarchies.of(snapshot.state(), tag).name()) ? switchback(snapshot, tag) : NOTHING;
+        return tag.equals(Hierarchies.of(snapshot.state(), tag).top()) ? switchback(snapshot, tag) : NOTHING;
     }
 
     private static Message switchback(ClusterSnapshot snapshot, Tag tag) {

@@ -53,6 +53,6 @@ public final class Stops {
                         "still in service on {}: {}. To stop the whole service: ark resource stop {} --service",
                         state.placementOf(tag).owner(),
                         Names.of(running),
-                        service.roots().contains(tag) ? tag : service.name()));
+                        service.name()));
     }
 }

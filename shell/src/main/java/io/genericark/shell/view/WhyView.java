@@ -60,7 +60,9 @@ public record WhyView(
         var placement = snapshot.state().placementOf(tag);
         var facts = new ArrayList<Message>();
         Stops.rest(snapshot.state(), tag).ifPresent(facts::add);
-        if (hierarchy.members().size() > 1) {
+        if (snapshot.state().isServiceName(tag)) {
+            facts.add(Message.of("it consists of {}", Names.of(hierarchy.members())));
+        } else if (hierarchy.members().size() > 1) {
             facts.add(Message.of(
                     "it moves together with {}",
                     Names.of(hierarchy.members().stream()
@@ -105,7 +107,8 @@ public record WhyView(
                                 : Message.of(
                                         "to start it on {}: {}",
                                         to,
-                                        Remedies.start(hierarchy.name(), to).text())));
+                                        Remedies.start(Hierarchies.wantedTop(snapshot.state(), hierarchy), to)
+                                                .text())));
         HealthProblems.of(snapshot.view(), hierarchy).forEach(problem -> facts.add(problem.message()));
         ReleaseWaits.of(snapshot.state(), hierarchy).forEach(facts::add);
         snapshot.state()
@@ -117,12 +120,11 @@ public record WhyView(
                         hierarchy.members().contains(each.tag()) && ReleaseTimes.millis(snapshot.state(), each) > 0)) {
             snapshot.report().resetNotes().forEach(note -> facts.add(note.message()));
         }
-        var names = hierarchy.members().stream().map(Tag::value).toList();
         return new WhyView(
                 tag.value(),
                 answer(snapshot, tag, placement),
                 facts,
-                events(snapshot, e -> names.contains(e.subject())),
+                events(snapshot, e -> hierarchy.isMeantBy(e.subject())),
                 null);
     }
 
@@ -225,7 +227,7 @@ public record WhyView(
             return Message.of(
                     "could take it as a last resort: {}", health.verdict().about(node));
         }
-        var root = snapshot.state().resources().get(hierarchy.name());
+        var root = snapshot.state().resources().get(hierarchy.top());
         var stays = root != null
                 && root.policy().switchback() == Switchback.AUTOMATIC
                 && placement.declined().containsKey(node);

@@ -7,7 +7,6 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Colocation;
 import io.genericark.core.placement.FailoverPolicy;
-import io.genericark.core.placement.PlacementRules;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
@@ -244,7 +243,7 @@ class ChangePlanTest {
                 goals,
                 monitoring,
                 definition.modes(),
-                new PlacementRules(definition.rules().sites(), failover, colocations),
+                definition.rules().withFailover(failover).withColocations(colocations),
                 definition.replication(),
                 definition.fencing());
     }

@@ -332,6 +332,8 @@ final class Mutation {
             case SILENT_STAY_ENDS,
                     SHORT_SILENCE_IS_TOLERATED,
                     FAILED_REPAIR_IS_NOT_REPEATED,
+                    REST_OUTLASTS_FAILED_PART,
+                    SEARCH_FOR_A_NODE_ENDS,
                     SLOW_START_KEEPS_ITS_TIME,
                     OLD_FAILURE_ALLOWS_FAILOVER ->
                 throw new IllegalArgumentException(removed + " needs a SickServiceRun");

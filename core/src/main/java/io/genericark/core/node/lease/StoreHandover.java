@@ -18,6 +18,7 @@ import io.genericark.core.placement.Placement;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterStore;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.PausedParts;
 import io.genericark.core.state.StoreVote;
 import io.genericark.core.state.VoteOffer;
 import io.genericark.core.state.VoteOffer.Cause;
@@ -180,26 +181,33 @@ public final class StoreHandover {
         return step.now - memory(step).idleNanos() >= patience
                 || outages(step)
                         .anyMatch(placement ->
-                                placement.failedOn().containsKey(step.self) && (isOneFault || placement.retries() > 0));
+                                placement.failedOn().containsKey(step.self) && (isOneFault || placement.wasRetried()));
     }
 
     /**
      * Whether this node has a service that runs, or starts for the first time. A retry does not count: those of several services can overlap
-     * for many minutes.
+     * for many minutes. Nor does a service that lacks a critical part, such as its address after a pulled cable.
      */
     private static boolean mayServe(NodeStep step) {
         var state = step.cluster;
         return Hierarchies.withPlacement(state, placement -> step.self.equals(placement.owner())).stream()
+                .filter(hierarchy -> !PausedParts.lacksCriticalPart(state, hierarchy))
                 .anyMatch(hierarchy -> state.placementOf(hierarchy.key()).retries() == 0
                         || hierarchy.members().stream()
                                 .anyMatch(tag ->
                                         state.statusOf(tag, step.self).state().inService()));
     }
 
-    /** The placements of the wanted services that no node has. */
+    /** The placements of the wanted services that no node has, or that lack a critical part. */
     private static Stream<Placement> outages(NodeStep step) {
-        return Hierarchies.withPlacement(step.cluster, placement -> placement.phase() == Phase.OUT).stream()
-                .filter(step.cluster::anyWanted)
+        return Hierarchies.withPlacement(
+                        step.cluster,
+                        placement -> placement.phase() == Phase.OUT
+                                || !placement.parts().pauses().isEmpty())
+                .stream()
+                .filter(hierarchy -> step.cluster.placementOf(hierarchy.key()).phase() == Phase.OUT
+                        ? step.cluster.anyWanted(hierarchy)
+                        : PausedParts.lacksCriticalPart(step.cluster, hierarchy))
                 .map(hierarchy -> step.cluster.placementOf(hierarchy.key()));
     }
 

@@ -5,6 +5,7 @@ import io.genericark.core.node.LocalState;
 import io.genericark.core.node.NodeStep;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.PausedParts;
 
 /**
  * What a node that is about to leave its services running ({@link UnprotectedStop}) does with each hierarchy.
@@ -50,7 +51,7 @@ final class BusyHierarchies {
     private static boolean isBusy(NodeStep step, Tag tag) {
         var resource = step.cluster.resources().get(tag);
         var local = step.local(tag);
-        if (resource == null || !resource.wanted()) {
+        if (resource == null || !PausedParts.isToRun(step.cluster, tag)) {
             return false;
         }
         var running = local.running();

@@ -19,6 +19,7 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.PausedParts;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,7 +34,7 @@ import java.util.TreeSet;
  * </pre>
  *
  * A repair has helped when a regular check has passed since. No resource gets more than {@link ResourceReconciler#ATTEMPTS} of them before it
- * has been stable. To <i>give up</i> is to ask the cluster for another node, or for a pause and a new start if there is none.
+ * has been stable. To <i>give up</i> is to ask the cluster for another node, or for a pause and a new start if there is none ({@code PartialServices}).
  */
 final class Repairs {
     /** A kit that asks for more than the usual time has declared a slow start. */
@@ -194,11 +195,9 @@ final class Repairs {
         };
     }
 
-    /** The stop of a primary tells its replicas that no write follows, so only an election may start it again. */
+    /** A daemon is restarted alone. */
     private static boolean wouldStopAPrimary(NodeStep step, Resource resource, LocalResource local) {
-        return !isDaemon(local)
-                && Hierarchies.withAncestors(step.cluster, resource.tag()).stream()
-                        .anyMatch(tag -> step.cluster.replicationOf(tag).isOn());
+        return !isDaemon(local) && PausedParts.wouldStopAPrimary(step.cluster, resource.tag());
     }
 
     private static boolean isDaemon(LocalResource local) {

@@ -31,8 +31,8 @@ import io.genericark.core.rules.scheduler.AutomaticSwitchback;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.PausedParts;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -64,7 +64,7 @@ import java.util.Set;
  * Blocked     a stop has failed, it may run      report that, then check       Unsure
  * </pre>
  *
- * <p>To <i>give up</i> is to submit {@link Command.GiveUp}. The cluster then ends the placement, and looks for another node. {@link Repairs} decides
+ * <p>To <i>give up</i> is to submit {@link Command.GiveUp}. The cluster then looks for another node, or pauses the resource, which is then not wanted. {@link Repairs} decides
  * that, and a resource that it restarts is not wanted until it is Out. During a maintenance, Failed and NotStarted become Deferred.
  *
  * <p>When a resource is <i>not wanted</i>, a running restore, check or recover is cancelled, and {@link ResourceRemoval} takes over:
@@ -143,7 +143,7 @@ public final class ResourceReconciler {
             return;
         }
         var stays = placement.phase() == Phase.PLACED
-                && resource.wanted()
+                && PausedParts.isToRun(step.cluster, tag)
                 && !OrderlyRemoval.isDue(step)
                 && strategy != Strategy.REMOVE;
         if (!stays && step.local(tag).repair().isRestart()) {
@@ -299,7 +299,7 @@ public final class ResourceReconciler {
         var local = step.local(tag);
         return resource != null
                 && placement.phase() == Phase.PLACED
-                && resource.wanted()
+                && PausedParts.isToRun(step.cluster, tag)
                 && (local.state() instanceof LocalState.Failed
                         || local.state() instanceof LocalState.NotStarted
                         || local.state() instanceof LocalState.GaveWay)
@@ -403,9 +403,10 @@ public final class ResourceReconciler {
         if (placement.phase() != Phase.PLACED || !placement.remembersFailures()) {
             return;
         }
-        var stable = hierarchy.members().stream()
-                .filter(tag -> Objects.requireNonNull(step.cluster.resources().get(tag))
-                        .wanted())
+        var minor = PausedParts.failed(step.cluster, hierarchy).stream()
+                .filter(tag -> !PausedParts.isCritical(step.cluster, tag))
+                .toList();
+        var stable = PausedParts.restWithout(step.cluster, hierarchy, minor).stream()
                 .map(step::local)
                 .allMatch(l -> l.state() instanceof LocalState.In in && isStable(step, in));
         if (stable

@@ -200,7 +200,7 @@ public final class Candidates {
     }
 
     public static int priority(ClusterState state, Hierarchy hierarchy, NodeId node) {
-        var root = state.resources().get(hierarchy.name());
+        var root = state.resources().get(hierarchy.top());
         return root == null ? Integer.MAX_VALUE : root.priorities().getOrDefault(node, Integer.MAX_VALUE);
     }
 

@@ -15,6 +15,7 @@ import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.releases.FencedNodes;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.PausedParts;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -127,14 +128,16 @@ public final class FailoverLimits {
     }
 
     /** The command line that starts the hierarchy on this node. */
-    private static Message next(Hierarchy hierarchy, NodeId to) {
-        return Remedies.start(hierarchy.name(), to).text();
+    private static Message next(ClusterState state, Hierarchy hierarchy, NodeId to) {
+        return Remedies.start(Hierarchies.wantedTop(state, hierarchy), to).text();
     }
 
     private static boolean isInService(ClusterState state, Hierarchy hierarchy) {
         var placement = state.placementOf(hierarchy.key());
         var owner = placement.owner();
-        return owner != null && placement.phase() == Phase.PLACED && Hierarchies.isInService(state, hierarchy, owner);
+        return owner != null
+                && placement.phase() == Phase.PLACED
+                && PausedParts.isRestInService(state, hierarchy, owner);
     }
 
     /** Adds the event that a hierarchy stays down because of its policy, and names the node that could take it. */
@@ -146,7 +149,7 @@ public final class FailoverLimits {
         var name = hierarchy.name();
         var retried = PlacementRetries.first(tx.state(), hierarchy);
         if (retried.isEmpty()) {
-            tx.error(name, MessageId.OUTAGE_WITH_OTHER_NODE, name, obstacles, to, next(hierarchy, to));
+            tx.error(name, MessageId.OUTAGE_WITH_OTHER_NODE, name, obstacles, to, next(tx.state(), hierarchy, to));
         } else {
             tx.error(
                     name,
@@ -156,7 +159,7 @@ public final class FailoverLimits {
                     retried.get(),
                     tx.placement(hierarchy).pauseMillis() / 1_000,
                     to,
-                    next(hierarchy, to));
+                    next(tx.state(), hierarchy, to));
         }
     }
 

@@ -15,7 +15,6 @@ import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Countdowns;
 import io.genericark.core.rules.Preconditions;
 import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.Hierarchies;
 import java.util.TreeMap;
 
 /**
@@ -53,8 +52,7 @@ public final class FailoverQuestions {
     }
 
     public static void answer(ClusterTransaction tx, Command.AnswerFailover c) {
-        Preconditions.knownResource(tx, c.tag());
-        var hierarchy = Hierarchies.of(tx.before, c.tag());
+        var hierarchy = Preconditions.knownService(tx, c.tag());
         if (FailoverLimits.onRequest(tx.before, hierarchy).isEmpty()) {
             throw RejectedException.stale("{} does not wait for an answer", c.tag());
         }

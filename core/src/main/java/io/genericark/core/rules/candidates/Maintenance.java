@@ -137,7 +137,7 @@ public final class Maintenance {
     /** What starts a waiting hierarchy; empty when it does not wait. */
     public static Optional<Advice> next(ClusterState state, Hierarchy hierarchy) {
         var name = hierarchy.name();
-        var start = Remedies.start(Hierarchies.wantedName(state, hierarchy));
+        var start = Remedies.start(Hierarchies.wantedTop(state, hierarchy));
         return Optional.ofNullable(awaited(state, hierarchy))
                 .map(state::node)
                 .map(node -> node.presence() == MembershipState.JOINED

@@ -11,6 +11,7 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Preconditions;
+import io.genericark.core.rules.scheduler.PartialServices;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.Optional;
@@ -50,10 +51,10 @@ public final class PlacementRetries {
             var owner = tx.placement(hierarchy).owner();
             var runsNowhere = owner == null
                     ? first(state, hierarchy).isPresent()
-                    : !owner.equals(node)
-                            && !Hierarchies.isInService(state, hierarchy, owner)
-                            && !Maintenance.holdsRetries(state, hierarchy);
-            if (runsNowhere) {
+                    : !Hierarchies.isInService(state, hierarchy, owner) && !Maintenance.holdsRetries(state, hierarchy);
+            if (node.equals(owner)) {
+                PartialServices.retryNow(tx, hierarchy, hierarchy.members());
+            } else if (runsNowhere) {
                 var why = Message.of(MessageId.RETRIED_WITH_NETWORK, hierarchy.name(), node);
                 tx.placement(hierarchy, p -> owner == null ? p.cleared(node).withCause(why) : p.cleared(node));
                 tx.addEvent(Severity.INFO, hierarchy.name(), why);

@@ -27,6 +27,7 @@ import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeRole;
+import io.genericark.core.state.PausedParts;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -216,8 +217,10 @@ public final class Elections {
     private static PromotionRule rule(ClusterTransaction tx, Hierarchy hierarchy, Tag tag) {
         var replication = tx.replicationOf(tag);
         var primary = replication.primary();
-        var isOut =
-                !isRunning(tx, primary) || tx.placement(hierarchy).failedOn().containsKey(primary);
+        var isOut = primary == null
+                || !isRunning(tx, primary)
+                || (tx.placement(hierarchy).failedOn().containsKey(primary)
+                        && !PausedParts.hasRunInPart(tx.state(), hierarchy, primary));
         return new PromotionRule(tag, replication, election(tx, tag), nodes(tx, tag), isOut, tx::keeps);
     }
 

@@ -48,7 +48,7 @@ public final class AutomaticSwitchback {
     private AutomaticSwitchback() {}
 
     static boolean isEnabled(ClusterTransaction tx, Hierarchy hierarchy) {
-        var root = tx.resources.get(hierarchy.name());
+        var root = tx.resources.get(hierarchy.top());
         return root != null && root.policy().switchback() == Switchback.AUTOMATIC;
     }
 
@@ -71,7 +71,7 @@ public final class AutomaticSwitchback {
     public static Placement afterStability(ClusterState state, Hierarchy hierarchy) {
         var placement = state.placementOf(hierarchy.key());
         var owner = placement.owner();
-        var root = state.resources().get(hierarchy.name());
+        var root = state.resources().get(hierarchy.top());
         if (owner == null
                 || root == null
                 || root.policy().switchback() != Switchback.AUTOMATIC

@@ -23,7 +23,7 @@ final class DelayedSwitchback {
     /** Starts or continues the delay. Returns the node to move back to once it is over; empty while the hierarchy stays. */
     static Optional<NodeId> countDown(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, Set<NodeId> skipped) {
         var better = AutomaticSwitchback.target(tx, hierarchy, owner, skipped);
-        var delay = tx.policies.rules().failoverOf(hierarchy.name()).switchbackDelayMillis();
+        var delay = tx.policies.rules().failoverOf(hierarchy.top()).switchbackDelayMillis();
         return delay == 0
                 ? better
                 : better.filter(node -> isHealthy(tx, hierarchy, node) && maybeEndDelay(tx, hierarchy, node, delay));

@@ -54,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * PLACED     current    the cluster is stopped                        RELEASING, and then no node is a candidate
  * PLACED     current    the stop of a node ends the quorum            the same ({@link QuorumEnd})
  * PLACED     current    its neighbours have changed                   RELEASING ({@link ColocationConstraints})
+ * PLACED     current    a part has failed, another node has turned up RELEASING ({@link PartialServices})
  * PLACED     current    it is sick, and a healthy node can take it    RELEASING towards that one ({@link Handovers})
  * PLACED     current    a better node has returned                    RELEASING towards it ({@link AutomaticSwitchback})
  * UNPROTECTED           until its node is back                        stays ({@code UnprotectedServices})
@@ -79,6 +80,7 @@ public final class PlacementScheduler {
         }
         for (var hierarchy : ColocationConstraints.inOrder(tx.state(), tx.scope)) {
             freeFromGoneOwner(tx, hierarchy);
+            PartialServices.settle(tx, hierarchy);
             releaseWhereDue(tx, hierarchy);
             placeWhereWanted(tx, hierarchy);
         }
@@ -157,7 +159,9 @@ public final class PlacementScheduler {
             release(tx, hierarchy, keeper, Message.of("the cluster was stopped"));
         } else if (quorumEnder.isPresent()) {
             release(tx, hierarchy, owner.id(), Message.of("the quorum ends with the stop of {}", quorumEnder.get()));
-        } else if (!PlannedMoves.maybeAdvanceRequest(tx, hierarchy) && !maybeMove(tx, hierarchy, owner)) {
+        } else if (!PartialServices.maybeRestartWhole(tx, hierarchy, owner.id())
+                && !PlannedMoves.maybeAdvanceRequest(tx, hierarchy)
+                && !maybeMove(tx, hierarchy, owner)) {
             PlannedMoves.forget(tx, hierarchy);
         }
     }
@@ -175,7 +179,8 @@ public final class PlacementScheduler {
             return !Drains.waitsForMaintenance(tx, hierarchy, owner) && maybeDrain(tx, hierarchy, owner);
         }
         return !Maintenance.includes(tx, hierarchy, owner.id())
-                && (maybeMakeWay(tx, hierarchy, owner.id())
+                && (PartialServices.maybeLeave(tx, hierarchy, owner.id())
+                        || maybeMakeWay(tx, hierarchy, owner.id())
                         || maybeLeaveBeforeFencing(tx, hierarchy, owner.id())
                         || maybeHandOver(tx, hierarchy, owner)
                         || maybeSwitchBack(tx, hierarchy, owner.id()));
@@ -306,7 +311,7 @@ public final class PlacementScheduler {
         }
     }
 
-    private static void release(ClusterTransaction tx, Hierarchy hierarchy, @Nullable NodeId target, Message why) {
+    static void release(ClusterTransaction tx, Hierarchy hierarchy, @Nullable NodeId target, Message why) {
         tx.placement(hierarchy, p -> p.releasing(target, why, tx.atMillis));
         if (!tx.keeps(Safeguard.RELEASE_BEFORE_MOVE)) {
             tx.placement(hierarchy, p -> p.out(why, tx.atMillis));

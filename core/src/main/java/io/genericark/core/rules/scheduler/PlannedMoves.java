@@ -25,6 +25,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.PausedParts;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -62,7 +63,7 @@ public final class PlannedMoves {
         }
         var state = tx.state();
         return state.anyWanted(hierarchy)
-                && Hierarchies.isInService(state, hierarchy, owner)
+                && PausedParts.isRestInService(state, hierarchy, owner)
                 && ColocationConstraints.reasonToLeave(state, hierarchy, owner).isEmpty()
                 && hierarchy.members().stream()
                         .noneMatch(tag -> state.statusOf(tag, owner)

@@ -20,8 +20,10 @@ import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.rules.candidates.Patience;
 import io.genericark.core.rules.releases.LastOwners;
 import io.genericark.core.rules.scheduler.AutomaticSwitchback;
+import io.genericark.core.rules.scheduler.PartialServices;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.PausedParts;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -66,7 +68,7 @@ public final class OwnerCommands {
         tx.placement(hierarchy, p -> p.withRelease(p.release().without(c.tag())));
         var completesStart = !Hierarchies.isInService(earlier, hierarchy, c.node())
                 && Hierarchies.isInService(tx.state(), hierarchy, c.node());
-        var name = Hierarchies.wantedName(earlier, hierarchy);
+        var name = tx.has(Feature.STABLE_NAMES) ? hierarchy.name() : Hierarchies.wantedTop(earlier, hierarchy);
         var isSaidOfService = completesStart ? c.tag().equals(name) : completesRelease(tx, hierarchy, c);
         var isRepetition = isSaidOfService && c.note().isEmpty() && tx.has(Feature.SINGLE_STATE_EVENT);
         if (!isRepetition && (!isStillUnknown || before.state() != c.state())) {
@@ -142,24 +144,35 @@ public final class OwnerCommands {
         if (Maintenance.holdsMoves(tx) && Maintenance.includes(tx, hierarchy, c.node())) {
             throw RejectedException.stale("it is in maintenance");
         }
+        if (Preconditions.knownResource(tx, c.tag()).wanted() && !PausedParts.isToRun(tx.state(), c.tag())) {
+            throw RejectedException.stale("{} is being released already", c.tag());
+        }
         var reason = tx.has(Feature.MESSAGE_IDS)
                 ? c.reason()
                 : Message.unstructured(c.reason().text());
         var why = Message.of(MessageId.GIVEN_UP, c.action().word(), c.tag(), c.node(), reason);
         tx.status(
                 c.tag(), c.node(), ResourceState.OSF, tx.has(Feature.MESSAGE_CODES) ? reason : c.reason(), tx.atMillis);
+        tx.addEvent(Severity.ERROR, c.tag(), why);
+        if (PartialServices.maybePauseMinor(tx, hierarchy, c.tag())) {
+            return;
+        }
         if (mayHaveHealed(tx, hierarchy, c)) {
             tx.placement(hierarchy, p -> p.withFailedOn(new TreeMap<>()));
         }
-        tx.placement(hierarchy, p -> p.failedOn(c.node(), why).releasing(null, why, tx.atMillis));
+        tx.placement(hierarchy, p -> p.failedOn(c.node(), why));
         var unchanged = c.unchanged();
+        if (unchanged == null && tx.has(Feature.PARTIAL_SERVICES)) {
+            PartialServices.failed(tx, hierarchy, c.tag(), c.node(), why);
+        } else {
+            tx.placement(hierarchy, p -> p.releasing(null, why, tx.atMillis));
+        }
         tx.placement(
                 hierarchy,
                 p -> p.withGivingWay(
                         unchanged == null
                                 ? p.givingWay().withUntouched(new TreeSet<>())
                                 : p.givingWay().by(c.node(), unchanged)));
-        tx.addEvent(Severity.ERROR, c.tag(), why);
     }
 
     /** Whether the only nodes that are left have failed so long ago that they are a better choice than a pause. */
@@ -168,6 +181,7 @@ public final class OwnerCommands {
                 && tx.keeps(Safeguard.OLD_FAILURE_ALLOWS_FAILOVER)
                 && c.action() != Action.RESTORE
                 && tx.atMillis - c.silentMillis() - tx.placement(hierarchy).sinceMillis() >= HEALING_MILLIS
+                && PartialServices.isWorthASearch(tx, hierarchy, c.tag())
                 && !Candidates.isAnotherLeft(tx.state(), hierarchy)
                 && Candidates.hasAnother(tx.state(), hierarchy);
     }

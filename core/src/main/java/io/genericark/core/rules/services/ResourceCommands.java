@@ -42,6 +42,7 @@ public final class ResourceCommands {
         if (tx.resources.containsKey(resource.tag())) {
             throw RejectedException.because("resource {} already exists; choose another tag", resource.tag());
         }
+        ServiceNames.requireUnused(tx, resource.tag());
         resource.priorities().forEach((node, priority) -> checkExtension(tx, resource, node, priority));
         checkRelease(resource.tag(), resource.policy());
         var complete = resource.priorities().isEmpty() ? resource.withPriorities(everywhere(tx)) : resource;
@@ -148,6 +149,7 @@ public final class ResourceCommands {
                         ReleaseAdvice.left(node, c.tag()).text());
             }
         }
+        ServiceNames.name(tx, hierarchy, hierarchy.top());
         tx.resources = tx.resources.without(c.tag());
         tx.placements = tx.placements.without(c.tag());
         tx.states = tx.states.without(c.tag());

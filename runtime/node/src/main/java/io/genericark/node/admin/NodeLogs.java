@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The log, the output of daemons, the audit trail and the measured delays of this node. Blocks on the disk. */
 final class NodeLogs {
@@ -114,10 +115,11 @@ final class NodeLogs {
             return List.of();
         }
         var now = state.get();
-        var known = new Tag(tag);
-        return now.resources().containsKey(known)
-                ? Hierarchies.of(now, known).members().stream().map(Tag::value).toList()
-                : List.of(tag);
+        var service = Hierarchies.of(now, new Tag(tag));
+        return Stream.concat(service.members().stream(), Stream.of(service.name()))
+                .map(Tag::value)
+                .distinct()
+                .toList();
     }
 
     private static boolean isAbout(LogLine line, List<String> names) {

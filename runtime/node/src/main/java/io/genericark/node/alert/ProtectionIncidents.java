@@ -73,7 +73,7 @@ final class ProtectionIncidents {
         if (!(service.verdict() instanceof Protection.NotProtected verdict)) {
             return Optional.empty();
         }
-        var name = service.hierarchy().name();
+        var name = service.name();
         var key = key(name, destination);
         var from = since.getOrDefault(name, point.atMillis());
         // All notices up to this index may count as delivered, and an idle cluster has no next command. The negative
@@ -133,7 +133,7 @@ final class ProtectionIncidents {
 
     private Optional<ServiceProtection> service(ClusterState state, Tag name) {
         return verdicts.of(state).services().values().stream()
-                .filter(service -> service.hierarchy().name().equals(name))
+                .filter(service -> service.name().equals(name))
                 .findFirst();
     }
 

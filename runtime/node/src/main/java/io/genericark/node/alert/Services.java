@@ -9,14 +9,19 @@ import io.genericark.core.state.Hierarchies;
 final class Services {
     private Services() {}
 
-    /** Whether a resource has this name. Any text is accepted, because the subject of an alert may also be a node or a cluster. */
+    /** Whether a resource or a service has this name. Any text is accepted, because the subject of an alert may also be a node or a cluster. */
     static boolean exists(ClusterState state, String name) {
-        return !name.isBlank() && state.resources().containsKey(new Tag(name));
+        return !name.isBlank() && state.knows(new Tag(name));
     }
 
     static boolean isWanted(ClusterState state, String name) {
-        var resource = exists(state, name) ? state.resources().get(new Tag(name)) : null;
-        return resource != null && resource.wanted();
+        if (!exists(state, name)) {
+            return false;
+        }
+        var service = Hierarchies.of(state, new Tag(name));
+        return service.name().value().equals(name)
+                ? state.anyWanted(service)
+                : ClusterView.withoutClock(state).isWanted(new Tag(name));
     }
 
     /** Whether the named resource is in service, together with everything in its hierarchy that should be. */

@@ -101,7 +101,7 @@ public final class ProtectionWatch implements AutoCloseable {
         var names = new TreeSet<Tag>();
         for (var service : verdicts.services().values()) {
             if (verdict.isInstance(service.verdict())) {
-                names.add(service.hierarchy().name());
+                names.add(service.name());
             }
         }
         return names;

@@ -228,11 +228,11 @@ record ChangePlans(Ark ark, String file, String again, boolean hasDelete) {
                     new AdminRequest.PushKit(push.name(), helpers, push.to(), CommandSubmitter.SUBMIT_MILLIS), wait);
             new KitLoading(ark, wait).await(push.name(), push.to());
         } else if (command instanceof Command.Switchover move) {
-            submitter.quietly(command, wait, snapshot -> Progress.toService(snapshot, move.tag(), move.to()));
+            submitter.quietly(command, wait, snapshot -> Progress.toWholeService(snapshot, move.tag(), move.to()));
         } else if (command instanceof Command.Restore restore && restore.on() != null) {
             submitter.quietly(command, wait, snapshot -> Progress.toService(snapshot, restore.tag(), restore.on()));
-        } else if (command instanceof Command.Restart(Tag tag, String _)) {
-            submitter.quietly(command, wait, snapshot -> Progress.toService(snapshot, tag, null));
+        } else if (command instanceof Command.Restart restart) {
+            submitter.quietly(command, wait, snapshot -> Progress.restarted(snapshot, restart, null));
         } else if (command instanceof Command.Remove(Tag tag, String _)) {
             submitter.quietly(command, wait, snapshot -> submitter.stopProgress(snapshot, tag));
         } else if (command instanceof Command.Undepend(Tag parent, Tag child)) {

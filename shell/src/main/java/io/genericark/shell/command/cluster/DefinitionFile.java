@@ -49,6 +49,8 @@ public final class DefinitionFile {
                     "stop"),
             "node",
             Set.of("drain", "resume", "maintenance", "set"),
+            "service",
+            Set.of("rename"),
             "kit",
             Set.of("push", "unpush"),
             "cluster",

@@ -60,6 +60,10 @@ final class DefinitionText {
                         "depend",
                         needs.parent().value(),
                         needs.child().value())));
+        definition
+                .rules()
+                .names()
+                .forEach((key, name) -> add(new WrittenCommand("service", "rename", key.value(), name.value())));
         definition.rules().colocations().forEach((tag, colocation) -> add(colocation(tag, colocation)));
         nodes(NodeMode.STANDBY).forEach(node -> add(new WrittenCommand("node", "drain", node.value(), "--force")));
         outermost(DesiredState.IN_SERVICE, Dependency::child, Dependency::parent)

@@ -18,19 +18,35 @@ public final class Lookup {
 
     public static Resource resource(ClusterSnapshot snapshot, Tag tag) {
         var resource = snapshot.state().resources().get(tag);
+        if (resource == null && snapshot.state().isServiceName(tag)) {
+            throw Exit.NOT_FOUND.failure(
+                    "{} is a service. Next: name one of its resources: {}",
+                    tag,
+                    Message.words(service(snapshot, tag).members()));
+        }
         if (resource == null) {
             throw Exit.NOT_FOUND.failure("there is no resource {}. Next: ark resource list", tag);
         }
         return resource;
     }
 
+    /** The service of this resource, or the one with this name. */
+    public static Hierarchy service(ClusterSnapshot snapshot, Tag tag) {
+        if (!snapshot.state().isServiceName(tag)) {
+            resource(snapshot, tag);
+        }
+        return Hierarchies.of(snapshot.state(), tag);
+    }
+
+    /** The tag itself; for the name of a service, its topmost resource that is to run. */
+    public static Tag top(ClusterSnapshot snapshot, Tag tag) {
+        var state = snapshot.state();
+        return state.isServiceName(tag) ? Hierarchies.wantedTop(state, Hierarchies.of(state, tag)) : tag;
+    }
+
     /** The services of these resources, each once. */
     public static List<Hierarchy> services(ClusterSnapshot snapshot, List<Tag> tags) {
-        return tags.stream()
-                .map(tag ->
-                        Hierarchies.of(snapshot.state(), resource(snapshot, tag).tag()))
-                .distinct()
-                .toList();
+        return tags.stream().map(tag -> service(snapshot, tag)).distinct().toList();
     }
 
     public static ClusterNode node(ClusterSnapshot snapshot, NodeId id) {

@@ -364,8 +364,7 @@ public record Plans(Ark ark) {
     }
 
     private String stepsText(ClusterSnapshot snapshot, List<Step> steps) {
-        var names = new TypedNames(snapshot.state(), ark.namedTags());
-        return PlanText.of(names.in(steps), Folding.of(snapshot.state()), ark.page());
+        return PlanText.of(steps, Folding.of(snapshot.state()), ark.page());
     }
 
     private String text(ClusterSnapshot snapshot, List<ProblemRow> differences) {

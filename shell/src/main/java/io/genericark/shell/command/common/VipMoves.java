@@ -52,7 +52,7 @@ public record VipMoves(Ark ark) {
     /** The writes, in order. Fails if they would cut off clients, unless forced. Only warns if that cannot be found out. */
     public List<Write> check(ClusterSnapshot snapshot, Command.Switchover command) {
         var state = snapshot.state();
-        if (!state.resources().containsKey(command.tag()) || !state.nodes().containsKey(command.to())) {
+        if (!state.knows(command.tag()) || !state.nodes().containsKey(command.to())) {
             return List.of(); // the cluster refuses it
         }
         var anyway = command.overlook() == KitOverride.NOTHING ? Message.of("add --force") : null;

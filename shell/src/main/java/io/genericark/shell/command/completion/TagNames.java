@@ -4,10 +4,13 @@ import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Ark;
 import java.util.stream.Stream;
 
-/** The tags of the cluster. */
+/** The tags of the cluster, and the names of its services. */
 public final class TagNames extends Completions {
     @Override
     protected Stream<String> names(Ark ark) {
-        return ark.node().snapshot().state().resources().keySet().stream().map(Tag::value);
+        var state = ark.node().snapshot().state();
+        return Stream.concat(state.resources().keySet().stream(), state.policies().rules().names().values().stream())
+                .map(Tag::value)
+                .distinct();
     }
 }

@@ -14,6 +14,7 @@ import io.genericark.core.machine.DrillChecks;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.PlanOptions;
 import io.genericark.shell.command.common.Plans;
@@ -120,8 +121,9 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var plan = plan();
+        var typed = plan();
         var snapshot = ark().node().bareSnapshot();
+        var plan = typed.withTag(Lookup.top(snapshot, tag));
         var state = snapshot.state();
         var start = new StartDrill(plan, state.drills().lastId());
         Plans.requirePossible(snapshot, List.of(start));

@@ -39,7 +39,7 @@ public final class HelpText {
             new Argument("Nodes", "node list|add|replace|remove|maintenance|fence"),
             new Argument("Cluster", "cluster quorum|stop|start|backup|restore|store|set|finish-upgrade"),
             new Argument("Failures", "alert, simulate, drill, failover approve|reject, support-bundle"),
-            new Argument("Setup", "init, import, config, kit, plugin, secret, completion"),
+            new Argument("Setup", "init, import, config, kit, plugin, secret, service, completion"),
             new Argument("Other", "data, diff, vip, ui, agent, demo, version"));
 
     private static final List<Argument> MORE = List.of(

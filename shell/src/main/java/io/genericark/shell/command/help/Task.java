@@ -14,7 +14,7 @@ record Task(String title, List<String> commands) {
             List.of(
                     task("See the state", "status why data ui"),
                     task("Start, stop, move", "resource switchover failover"),
-                    task("Define services", "kit plugin secret vip import"),
+                    task("Define services", "service kit plugin secret vip import"),
                     task("Manage the cluster", "node cluster config alert"),
                     task("Check in advance", "doctor diff drill simulate"),
                     task("Look back", "history logs support-bundle"),

@@ -104,7 +104,7 @@ final class AuditCommand extends Subcommand implements Callable<Integer> {
                 .filter(row -> row.atMillis() >= from && isWanted(row)) // an open operation may be older
                 .toList();
         if (rows.isEmpty() && argument != null && argument.equals(tag)) {
-            Lookup.resource(snapshot, argument); // a deleted resource is found by its requests
+            Lookup.service(snapshot, argument); // a deleted resource is found by its requests
         }
         var audit = new AuditView(
                 rows.subList(Math.max(0, rows.size() - count), rows.size()),

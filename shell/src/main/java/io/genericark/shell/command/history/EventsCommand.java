@@ -2,7 +2,6 @@ package io.genericark.shell.command.history;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Tag;
-import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Subcommand;
@@ -12,7 +11,6 @@ import io.genericark.shell.render.EventText;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -93,10 +91,7 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
         if (tag == null) {
             return young;
         }
-        Lookup.resource(snapshot, tag);
-        Set<String> members = Hierarchies.of(snapshot.state(), tag).members().stream()
-                .map(Tag::value)
-                .collect(Collectors.toSet());
-        return young.and(e -> members.contains(e.subject()));
+        var service = Lookup.service(snapshot, tag);
+        return young.and(e -> service.isMeantBy(e.subject()));
     }
 }

@@ -105,14 +105,14 @@ public final class HistoryCommand extends Subcommand implements Callable<Integer
         var snapshot = snapshot();
         var subject = new Subject(tag, node)
                 .with(argument == null || argument.isBlank() ? null : new Tag(argument), snapshot);
-        tag = subject.tag();
+        tag = subject.tag() == null ? null : Lookup.top(snapshot, subject.tag());
         node = subject.node();
         var from = since == null ? 0 : since.sinceMillis(snapshot.nowMillis(), zone());
         var found = latest(from, count);
         if (found.operations().isEmpty()) {
             // what was deleted is found by its operations; a name that never was is a mistake
             if (tag != null) {
-                Lookup.resource(snapshot, tag);
+                Lookup.service(snapshot, tag);
             }
             if (node != null) {
                 Lookup.node(snapshot, node);

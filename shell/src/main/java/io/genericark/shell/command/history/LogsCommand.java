@@ -105,7 +105,7 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
                 .filter(once)
                 .toList();
         if (lines.isEmpty() && argument != null && argument.equals(tag)) {
-            Lookup.resource(snapshot, argument); // a deleted resource is found by its lines
+            Lookup.service(snapshot, argument); // a deleted resource is found by its lines
         }
         var text = text(snapshot);
         lines.subList(Math.max(0, lines.size() - most), lines.size()).forEach(line -> print(line, text));

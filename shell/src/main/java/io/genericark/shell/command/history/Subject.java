@@ -15,7 +15,7 @@ record Subject(@Nullable Tag tag, @Nullable NodeId node) {
         }
         var state = snapshot.state();
         var asNode = new NodeId(argument.value());
-        return state.nodes().containsKey(asNode) && !state.resources().containsKey(argument)
+        return state.nodes().containsKey(asNode) && !state.knows(argument)
                 ? new Subject(tag, once(asNode, node))
                 : new Subject(once(argument, tag), node);
     }

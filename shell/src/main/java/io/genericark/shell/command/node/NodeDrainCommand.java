@@ -5,6 +5,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command.SetMode;
 import io.genericark.core.health.HealthProblems;
 import io.genericark.core.health.Problem;
+import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Drain;
 import io.genericark.core.state.Hierarchies;
@@ -76,7 +77,7 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
                 .filter(hierarchy -> node.equals(
                                 snapshot.state().placementOf(hierarchy.key()).owner())
                         && snapshot.state().anyWanted(hierarchy))
-                .map(hierarchy -> Hierarchies.wantedName(snapshot.state(), hierarchy))
+                .map(Hierarchy::name)
                 .toList();
         Plans.requirePossible(snapshot, List.of(command));
         var after = Plans.afterMoves(snapshot, command);

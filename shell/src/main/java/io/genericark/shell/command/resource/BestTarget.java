@@ -21,7 +21,7 @@ final class BestTarget {
 
     /** Fails with the obstacle of each node if there is none. */
     static NodeId of(ClusterSnapshot snapshot, Tag tag) {
-        Lookup.resource(snapshot, tag);
+        Lookup.service(snapshot, tag);
         Plans.requireQuorum(snapshot);
         var state = snapshot.state();
         var placement = state.placementOf(tag);

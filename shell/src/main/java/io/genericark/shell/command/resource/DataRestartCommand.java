@@ -174,7 +174,7 @@ public final class DataRestartCommand extends Subcommand implements Callable<Int
         }
         printErr("switching over from {} to {}", primary, move.to());
         var submitter = CommandSubmitter.afterReview(ark());
-        var moved = Hierarchies.wantedName(before.state(), Hierarchies.of(before.state(), tag));
+        var moved = Hierarchies.wantedTop(before.state(), Hierarchies.of(before.state(), tag));
         submitter.quietly(
                 move, WaitOptions.atMost(timeout), now -> Progress.switchedOver(before, now, moved, move.to()));
         submitter.await(

@@ -28,7 +28,7 @@ public final class FailoverCommand extends Subcommand {
         if (planning.isPlan()) {
             return plans().preview(snapshot(), List.of(approve));
         }
-        return submitter().service(approve, wait, snapshot -> Progress.toService(snapshot, tag, null));
+        return submitter().service(approve, wait, snapshot -> Progress.toWholeService(snapshot, tag, null));
     }
 
     @Command(

@@ -5,7 +5,6 @@ import io.genericark.core.command.Command;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterState;
 import io.genericark.shell.command.common.CommandSubmitter;
-import io.genericark.shell.command.common.TypedNames;
 import io.genericark.shell.definition.Group;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Progress;
@@ -14,11 +13,9 @@ import java.util.stream.Stream;
 
 /** The commands that stop groups or whole services, and their progress. */
 record GroupStop(List<Group> groups) {
-    static GroupStop ofServices(ClusterState state, List<Hierarchy> services, List<Tag> typed) {
-        var names = new TypedNames(state, typed);
-        return new GroupStop(services.stream()
-                .map(service -> Group.of(state, service, names.of(service)))
-                .toList());
+    static GroupStop ofServices(ClusterState state, List<Hierarchy> services) {
+        return new GroupStop(
+                services.stream().map(service -> Group.of(state, service)).toList());
     }
 
     /** A group stops with its lowest members, but the audit must name it too. */

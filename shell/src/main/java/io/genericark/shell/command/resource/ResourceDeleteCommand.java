@@ -50,6 +50,10 @@ final class ResourceDeleteCommand extends Subcommand implements Callable<Integer
     public Integer call() throws InterruptedException {
         var snapshot = ark().node().bareSnapshot();
         var state = snapshot.state();
+        service |= tags.stream().allMatch(state::isServiceName);
+        if (!service) {
+            tags.stream().filter(state::isServiceName).forEach(name -> Lookup.resource(snapshot, name));
+        }
         if (tags.size() == 1 && !service && !planning.isPlan()) {
             return submitter().now(new Command.DeleteResource(tags.getFirst()));
         }
@@ -58,8 +62,7 @@ final class ResourceDeleteCommand extends Subcommand implements Callable<Integer
                 state,
                 services.stream()
                         .filter(each -> service && !isStopped(state, each))
-                        .toList(),
-                tags);
+                        .toList());
         var stops = stop.commands("");
         var deletions = deletions(state, services);
         submitter().requirePermitted(deletions);

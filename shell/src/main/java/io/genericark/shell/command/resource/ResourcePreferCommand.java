@@ -7,13 +7,11 @@ import io.genericark.core.command.Command;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.PlanOptions;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
-import io.genericark.shell.command.common.TypedNames;
 import io.genericark.shell.command.completion.TagAndNodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.definition.PriorityOrder;
@@ -64,9 +62,8 @@ final class ResourcePreferCommand extends Subcommand implements Callable<Integer
                 .toList();
         var commands = new ArrayList<Command>();
         var steps = new ArrayList<Step>();
-        var names = new TypedNames(snapshot.state(), tags);
         for (var service : services) {
-            var order = order(nodes, Lookup.resource(snapshot, service.name()));
+            var order = order(nodes, Lookup.resource(snapshot, service.top()));
             var changes = service.members().stream()
                     .flatMap(member -> changes(Lookup.resource(snapshot, member), nodes, order))
                     .toList();
@@ -75,11 +72,11 @@ final class ResourcePreferCommand extends Subcommand implements Callable<Integer
                 var added = lacking(snapshot, service, nodes);
                 if (!added.isEmpty()) {
                     steps.add(new Step(
-                            Step.Kind.DECIDED, Message.of("{} is extended to {}", names.of(service), Names.of(added))));
+                            Step.Kind.DECIDED, Message.of("{} is extended to {}", service.name(), Names.of(added))));
                 }
                 steps.add(new Step(
                         Step.Kind.DECIDED,
-                        Message.of("{} prefers its nodes in this order: {}", names.of(service), Names.of(order))));
+                        Message.of("{} prefers its nodes in this order: {}", service.name(), Names.of(order))));
             }
         }
         Plans.requirePossible(snapshot, commands);
@@ -97,7 +94,7 @@ final class ResourcePreferCommand extends Subcommand implements Callable<Integer
         commands.forEach(submitter()::quietly);
         var code =
                 submitter().done(Message.joined(steps.stream().map(Step::text).toList()));
-        services.forEach(service -> noteOwner(snapshot, service, names.of(service), nodes.getFirst()));
+        services.forEach(service -> noteOwner(snapshot, service, nodes.getFirst()));
         return code;
     }
 
@@ -108,7 +105,7 @@ final class ResourcePreferCommand extends Subcommand implements Callable<Integer
                 .takeWhile(word -> state.nodes().keySet().stream()
                         .noneMatch(node -> node.value().equals(word)))
                 .map(Tag::new)
-                .takeWhile(state.resources()::containsKey)
+                .takeWhile(state::knows)
                 .forEach(tags::add);
         return tags;
     }
@@ -140,11 +137,11 @@ final class ResourcePreferCommand extends Subcommand implements Callable<Integer
                 .map(step -> new Command.Extend(resource.tag(), step.node(), step.priority()));
     }
 
-    private void noteOwner(ClusterSnapshot snapshot, Hierarchy service, Tag typed, NodeId best) {
+    private void noteOwner(ClusterSnapshot snapshot, Hierarchy service, NodeId best) {
         var state = snapshot.state();
         var owner = state.placementOf(service.key()).owner();
         if (owner != null && !owner.equals(best)) {
-            var name = snapshot.isWanted(typed) ? typed : Hierarchies.wantedName(state, service);
+            var name = service.name();
             printErr("note: {} stays on {}. To move it: ark switchover {} {}", name, owner, name, best);
         }
     }

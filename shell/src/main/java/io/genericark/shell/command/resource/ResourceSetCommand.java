@@ -107,10 +107,10 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
                 amendments.stream().map(amendment -> amendment.of(snapshot)).toList();
         var restart = now && isRestartNeeded(snapshot, changes);
         if (planning.isPlan()) {
-            return plans().preview(snapshot, values(), withRestart(changes, restart));
+            return plans().preview(snapshot, values(), withRestart(snapshot, changes, restart));
         }
         if (restart || changes.stream().anyMatch(Command.SetColocation.class::isInstance)) {
-            confirm(snapshot, withRestart(changes, restart));
+            confirm(snapshot, withRestart(snapshot, changes, restart));
         }
         var submitter = submitter();
         if (!amendments.isEmpty()) {
@@ -127,7 +127,8 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
         }
         if (restart) {
             var owner = snapshot.state().placementOf(tag).owner();
-            return submitter.service(new Command.Restart(tag), wait, l -> Progress.toService(l, tag, owner));
+            var command = Command.Restart.ofPart(snapshot.state(), tag, "");
+            return submitter.service(command, wait, l -> Progress.restarted(l, command, owner));
         }
         return changes.isEmpty()
                 ? submitter.unchanged(tag + " does not run with parameters that have changed since")
@@ -191,10 +192,10 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
         return steps;
     }
 
-    private List<Command> withRestart(List<Command> changes, boolean restart) {
+    private List<Command> withRestart(ClusterSnapshot snapshot, List<Command> changes, boolean restart) {
         var all = new ArrayList<>(changes);
         if (restart) {
-            all.add(new Command.Restart(tag));
+            all.add(Command.Restart.ofPart(snapshot.state(), tag, ""));
         }
         return all;
     }

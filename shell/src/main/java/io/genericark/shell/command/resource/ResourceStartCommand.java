@@ -86,7 +86,7 @@ final class ResourceStartCommand extends Subcommand implements Callable<Integer>
     private void refuseNode(ClusterState state) {
         var last = tags.getLast();
         if (tags.size() > 1
-                && !state.resources().containsKey(last)
+                && !state.knows(last)
                 && state.nodes().keySet().stream().anyMatch(node -> node.value().equals(last.value()))) {
             throw Exit.USAGE.failure(
                     "{} is a node. Next: ark resource start {} --on {}",

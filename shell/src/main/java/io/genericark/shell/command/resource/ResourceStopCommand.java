@@ -66,7 +66,7 @@ final class ResourceStopCommand extends Subcommand implements Callable<Integer> 
                     .toList());
         }
         allowOnly("--service", "TAG", "--service", "--plan", "--reason", "--yes", "--no-wait", "--timeout");
-        return GroupStop.ofServices(snapshot.state(), Lookup.services(snapshot, tags), tags);
+        return GroupStop.ofServices(snapshot.state(), Lookup.services(snapshot, tags));
     }
 
     private static List<Step> steps(ClusterSnapshot snapshot, List<Command> commands, List<Message> left) {

@@ -1,7 +1,6 @@
 package io.genericark.shell.command.resource;
 
 import io.genericark.core.Tag;
-import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Subcommand;
@@ -37,8 +36,7 @@ final class ResourceTreeCommand extends Subcommand implements Callable<Integer> 
         if (tag == null) {
             return all;
         }
-        Lookup.resource(snapshot, tag);
-        var members = Hierarchies.of(snapshot.state(), tag).members();
+        var members = Lookup.service(snapshot, tag).members();
         return all.stream().filter(r -> members.contains(new Tag(r.tag()))).toList();
     }
 }

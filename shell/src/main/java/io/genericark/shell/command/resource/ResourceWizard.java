@@ -122,7 +122,7 @@ final class ResourceWizard {
     }
 
     private boolean exists(Tag tag) {
-        return snapshot.state().resources().containsKey(tag) || drafts.containsKey(tag);
+        return snapshot.state().knows(tag) || drafts.containsKey(tag);
     }
 
     private static void refuse(Message why) {

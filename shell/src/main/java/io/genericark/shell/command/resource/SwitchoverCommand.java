@@ -21,7 +21,6 @@ import io.genericark.shell.command.syntax.FutureTime;
 import io.genericark.shell.dryrun.SwitchoverPlan;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
-import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Progress;
 import java.time.Instant;
 import java.util.List;
@@ -120,8 +119,7 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
         } else {
             new Plans(ark()).confirm(before, command);
         }
-        return new CommandSubmitter(ark())
-                .service(command, wait, now -> Progress.switchedOver(before, now, moved(now), to));
+        return new CommandSubmitter(ark()).service(command, wait, now -> Progress.switchedOver(before, now, tag, to));
     }
 
     private int carryOut(String id) throws InterruptedException {
@@ -158,10 +156,9 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
         }
         var command = new CancelSwitchover(tag);
         var state = ark().node().bareSnapshot().state();
-        var returns =
-                state.resources().containsKey(tag) && BlockedReleases.canBeCalledOff(state, Hierarchies.of(state, tag));
+        var returns = state.knows(tag) && BlockedReleases.canBeCalledOff(state, Hierarchies.of(state, tag));
         return returns
-                ? submitter().service(command, wait, now -> Progress.toService(now, moved(now), null))
+                ? submitter().service(command, wait, now -> Progress.toWholeService(now, tag, null))
                 : submitter().now(command);
     }
 
@@ -180,14 +177,6 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
         var exit = submitter().now(command);
         printErr(FutureTime.confirmation(time.toInstant().toEpochMilli(), now));
         return exit;
-    }
-
-    /** The resource to name in the switchover. A stopped one stays stopped, so a wanted resource of its hierarchy is named instead. */
-    private Tag moved(ClusterSnapshot snapshot) {
-        var state = snapshot.state();
-        return snapshot.isWanted(tag) || !state.resources().containsKey(tag)
-                ? tag
-                : Hierarchies.wantedName(state, Hierarchies.of(state, tag));
     }
 
     private NodeId target() {

@@ -6,7 +6,6 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.state.Hierarchies;
 import io.genericark.diff.FileListing;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
@@ -84,7 +83,7 @@ public final class DiffCommand extends Subcommand implements Callable<Integer> {
     }
 
     private List<Resource> members(ClusterSnapshot snapshot) {
-        return Hierarchies.of(snapshot.state(), Lookup.resource(snapshot, tag).tag()).members().stream()
+        return Lookup.service(snapshot, tag).members().stream()
                 .map(member -> Lookup.resource(snapshot, member))
                 .toList();
     }

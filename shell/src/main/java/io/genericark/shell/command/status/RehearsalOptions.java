@@ -55,10 +55,8 @@ final class RehearsalOptions {
     /** @param tag a resource of the service; null for all services */
     Exit run(Ark ark, @Nullable Tag tag) throws InterruptedException {
         var snapshot = ark.node().snapshot();
-        var hierarchies = tag == null
-                ? List.copyOf(Hierarchies.all(snapshot.state()))
-                : List.of(Hierarchies.of(
-                        snapshot.state(), Lookup.resource(snapshot, tag).tag()));
+        var hierarchies =
+                tag == null ? List.copyOf(Hierarchies.all(snapshot.state())) : List.of(Lookup.service(snapshot, tag));
         var tags = new TreeSet<Tag>();
         hierarchies.forEach(hierarchy -> tags.addAll(hierarchy.members()));
         var nodes = hierarchies.stream()

@@ -32,8 +32,8 @@ public final class SimulateCommand extends Subcommand {
     @Command(name = "fail", description = "Simulates a resource failure that local recovery does not fix.")
     int fail(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
         var snapshot = snapshot();
-        Lookup.resource(snapshot, tag);
-        return print(snapshot, Simulations.fail(snapshot.state(), tag, snapshot.nowMillis()));
+        var failing = Lookup.resource(snapshot, Lookup.top(snapshot, tag)).tag();
+        return print(snapshot, Simulations.fail(snapshot.state(), failing, snapshot.nowMillis()));
     }
 
     @Command(name = "partition", description = "Simulates a network partition between two groups of nodes.")

@@ -1,7 +1,6 @@
 package io.genericark.shell.command.status;
 
 import io.genericark.core.Tag;
-import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Subcommand;
@@ -116,10 +115,7 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
     }
 
     private StatusView chosen(ClusterSnapshot snapshot, StatusView status) {
-        return tag == null
-                ? status
-                : status.only(Hierarchies.of(
-                        snapshot.state(), Lookup.resource(snapshot, tag).tag()));
+        return tag == null ? status : status.only(Lookup.service(snapshot, tag));
     }
 
     static Exit exit(StatusView status) {

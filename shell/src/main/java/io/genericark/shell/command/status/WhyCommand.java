@@ -74,8 +74,7 @@ public final class WhyCommand extends Subcommand implements Callable<Integer> {
         }
         try {
             var state = snapshot().state();
-            return !state.resources().containsKey(new Tag(word))
-                    && !state.nodes().containsKey(new NodeId(word));
+            return !state.knows(new Tag(word)) && !state.nodes().containsKey(new NodeId(word));
         } catch (CommandFailure e) {
             if (entry.isEmpty() || e.exit() == Exit.INTERRUPTED) {
                 throw e;
@@ -119,7 +118,7 @@ public final class WhyCommand extends Subcommand implements Callable<Integer> {
     }
 
     private WhyView why(ClusterSnapshot snapshot, Tag name) throws InterruptedException {
-        if (snapshot.state().resources().containsKey(name)) {
+        if (snapshot.state().knows(name)) {
             var why = WhyView.ofResource(snapshot, name);
             return new ProtectionReader(ark().node())
                     .read(snapshot, name)

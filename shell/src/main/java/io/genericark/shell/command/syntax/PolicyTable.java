@@ -231,6 +231,15 @@ public final class PolicyTable {
             A waiting service starts again on its own node as soon as that node can take it. The policy does not limit your
             own requests: `ark resource start`, `ark switchover`, `ark node drain` and the removal of a node."""),
                     new Row<>(
+                            "critical",
+                            PolicyType.BOOLEAN,
+                            FailoverPolicy::critical,
+                            FailoverPolicy::withCritical,
+                            """
+            Whether the failure of the resource is worth a failover of its service.
+            With `false`, a resource that cannot be repaired is stopped and retried on its node, and the rest of the service keeps running.
+            It still counts as critical while a critical resource needs it. See [A service of several parts](../operate/parts.md)."""),
+                    new Row<>(
                             "failover-timeout",
                             PolicyType.durationOrOff(0, "10m"),
                             FailoverPolicy::answerMillis,

@@ -74,6 +74,16 @@ public record PolicyType<V>(
                     "policy {} must be an http or https URL without a user or password, HOST:PORT such as localhost:80, command:LINE, or off",
                     name));
 
+    static final PolicyType<Boolean> BOOLEAN = new PolicyType<>(
+            "true|false",
+            "true or false",
+            text -> switch (text) {
+                case "true" -> true;
+                case "false" -> false;
+                default -> throw new IllegalArgumentException(text);
+            },
+            String::valueOf);
+
     static final PolicyType<Long> AMOUNT = new PolicyType<>(
             "1MB", "a whole number such as 100, or a size such as 64kB or 1MB", Amounts::parse, Amounts::text);
 

@@ -84,6 +84,8 @@ class PolicyTableTest {
             return 1L + random.nextInt(600_000);
         } else if (type == int.class) {
             return 1 + random.nextInt(9);
+        } else if (type == boolean.class) {
+            return random.nextBoolean();
         } else if (type == FileSelection.class) {
             return new FileSelection(List.of("/etc/app" + random.nextInt(9), "/opt/my app"), List.of("*.bak"));
         } else if (type == Probe.class) {

@@ -105,8 +105,7 @@ record ServiceRow(Map<String, String> addresses, List<NodeId> targets, boolean c
         var owner = placement.owner();
         return owner != null
                 && placement.phase() == Phase.PLACED
-                && Objects.requireNonNull(snapshot.state().resources().get(service.name()))
-                        .wanted()
+                && snapshot.state().anyWanted(service)
                 && Maintenance.inability(snapshot.state(), service, owner) == null;
     }
 }

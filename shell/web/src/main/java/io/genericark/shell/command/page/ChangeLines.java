@@ -4,7 +4,6 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.definition.PriorityOrder;
 import io.genericark.shell.session.Exit;
@@ -29,7 +28,12 @@ record ChangeLines(ClusterSnapshot snapshot) {
             case Change.Start start -> List.of(start(start));
             case Change.Stop(var tag, var scope, var reason) -> List.of(explained(scoped(stop(tag), scope), reason));
             case Change.Restart(var tag, var reason) ->
-                List.of(explained(Line.of("resource restart", tag).flag(YES).waiting(), reason));
+                List.of(explained(
+                        Line.of("resource restart", tag)
+                                .flag("--service")
+                                .flag(YES)
+                                .waiting(),
+                        reason));
             case Change.Move(var tag, var node) ->
                 List.of(Line.of("switchover", tag)
                         .option("--to", node)
@@ -71,7 +75,7 @@ record ChangeLines(ClusterSnapshot snapshot) {
     }
 
     private Hierarchy hierarchy(Tag tag) {
-        return Hierarchies.of(snapshot.state(), Lookup.resource(snapshot, tag).tag());
+        return Lookup.service(snapshot, tag);
     }
 
     private static Line start(Change.Start start) {
