@@ -38,9 +38,9 @@ record Systemctl(String program, AdapterRun run) {
         return result;
     }
 
-    /** The program {@code systemd-analyze}, which is installed next to systemctl. */
-    String analyzer() {
-        return Path.of(program).resolveSibling("systemd-analyze").toString();
+    /** Another program of systemd, which is installed next to systemctl. */
+    String sibling(String name) {
+        return Path.of(program).resolveSibling(name).toString();
     }
 
     /** Runs a command for these units. */

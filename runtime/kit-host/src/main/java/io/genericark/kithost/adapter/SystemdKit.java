@@ -17,6 +17,7 @@ import io.genericark.kithost.child.ChildResult;
 import io.genericark.kithost.child.Children;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -212,7 +213,7 @@ final class SystemdKit extends AdapterKit
         List<String> units = withParts(before);
         units.addAll(before.triggered());
         systemctl.forgetFailures(units);
-        boolean takesTimer = TimerHandovers.isTimer(unit) && run.action() == KitAction.RESTORE && before.isOut();
+        boolean takesTimer = TimerHandovers.isTimer(unit) && before.isOut();
         if (takesTimer) {
             TimerHandovers.beforeStart(systemctl, unit);
         }
@@ -233,10 +234,20 @@ final class SystemdKit extends AdapterKit
                             : "see `systemctl status " + unit + "` and its journal");
         }
         if (takesTimer) {
-            history.timers().afterStart(systemctl, after);
+            for (String job : after.triggered()) {
+                history.jobs().forget(job);
+                Optional<String> doubt = history.timers().afterStart(systemctl, unit, job, timerStops());
+                if (doubt.isPresent()) {
+                    history.jobs().addDoubt(systemctl, job, doubt.get());
+                }
+            }
         }
         order.add(systemctl, after).ifPresent(run.ctx()::warn);
         warning(systemctl, after, run.ctx().node()).ifPresent(run.ctx()::warn);
+    }
+
+    private Path timerStops() {
+        return settings.state().resolve("stopped-timers");
     }
 
     private List<String> withParts(UnitState state) {
@@ -289,11 +300,16 @@ final class SystemdKit extends AdapterKit
     private void stop(Systemctl systemctl, UnitState before) throws KitException {
         List<String> units = new ArrayList<>(before.triggers()); // first: a waiting client would start the unit again
         units.addAll(withParts(before));
+        Instant began = Instant.now();
         // A socket starts an instance for each connection, so only a stopped one knows them all.
         UnitState stopped = stop(systemctl, units).get(before.triggers().size());
         if (!stopped.triggered().isEmpty()) {
-            UnitJobs.letFinish(systemctl, stopped);
+            boolean haveEnded = UnitJobs.letFinish(systemctl, stopped);
             var _ = stop(systemctl, stopped.triggered());
+            if (haveEnded && before.isActive() && TimerHandovers.isTimer(unit)) {
+                TimerHandovers.noteStop(
+                        timerStops(), unit, began, systemctl.run().ctx());
+            }
         }
     }
 
@@ -419,8 +435,10 @@ final class SystemdKit extends AdapterKit
     /** Warnings about an active unit. */
     private Optional<String> warning(Systemctl systemctl, UnitState state, String node) throws KitException {
         List<String> warnings = new ArrayList<>();
-        history.timers().warning(systemctl, state.id()).ifPresent(warnings::add);
-        UnitJobs.failure(systemctl, state).ifPresent(warnings::add);
+        for (UnitState job : UnitJobs.jobs(systemctl, state)) {
+            warnings.addAll(history.jobs().of(systemctl, job));
+        }
+        TimerHandovers.neverDue(systemctl, state).ifPresent(warnings::add);
         if (state.isWrapper()) {
             warnings.add(state.id() + " runs no process itself, so failures go unnoticed; protect "
                     + String.join(", ", state.parts()) + " instead");

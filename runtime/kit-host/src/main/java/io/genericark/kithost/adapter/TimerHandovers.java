@@ -7,43 +7,32 @@ import io.genericark.api.Preflight;
 import io.genericark.kithost.child.ChildResult;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Takes timers over from other nodes. Only the last owner knows which runs it has made, so this node never makes up for one. It warns of a
- * run that may be missing instead. Thread-safe; blocks as {@code systemctl} does.
+ * Takes timers over from their last owner. Only that node knows which runs it has made, so another one never makes up for a run. It names
+ * the runs that may be missing instead. Thread-safe; blocks as {@code systemctl} does.
  */
 final class TimerHandovers {
 
-    /** The longest time that a warning stays, so that a job that seldom runs does not keep it for weeks. */
-    private static final Duration WARNING_LASTS = Duration.ofHours(1);
-
     private static final Path STAMPS = Path.of("/var/lib/systemd/timers");
-    private static final String LAST_START = "InactiveExitTimestampMonotonic";
+    private static final String LAST_TRIGGER = "LastTriggerUSec";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    /**
-     * A warning about a run.
-     *
-     * @param lastStart when the job had last started on this machine, as systemd prints it
-     */
-    private record Warning(String text, String job, String lastStart, Instant until) {}
-
     /** By timer, a time at which its owner still ran it, in a move that waits for the job. */
     private final Map<String, Instant> preparedAt = new ConcurrentHashMap<>();
-
-    private final Map<String, Warning> warnings = new ConcurrentHashMap<>();
 
     static boolean isTimer(String unit) {
         return unit.endsWith(".timer");
@@ -81,72 +70,92 @@ final class TimerHandovers {
         }
     }
 
-    /** Finds out whether a run may be missing between the last owner's timer and this one, which has just started. */
-    void afterStart(Systemctl systemctl, UnitState timer) throws KitException {
-        KitContext ctx = systemctl.run().ctx();
-        Optional<Instant> prepared = Optional.ofNullable(preparedAt.remove(timer.id()))
-                .filter(_ -> ctx.ownership().cause() == Ownership.Cause.SWITCHOVER);
-        warnings.remove(timer.id());
-        Optional<String> lastOwner = ctx.ownership().lastOwner();
-        if (lastOwner.isEmpty() || wasLastOwner(ctx) || timer.triggered().isEmpty()) {
-            return;
-        }
-        String job = timer.triggered().getFirst();
-        Optional<String> doubt = doubt(systemctl, timer.id(), job, lastOwner.get(), prepared.or(ctx::lastOwnerStopped));
-        if (doubt.isPresent()) {
-            String text = doubt.get() + ". Next, if the job's log on " + lastOwner.get()
-                    + " shows that a run is missing, on " + ctx.node() + ": systemctl start " + job;
-            warnings.put(
-                    timer.id(),
-                    new Warning(
-                            text, job, lastStart(systemctl, job), Instant.now().plus(WARNING_LASTS)));
+    /**
+     * Notes that this node has made all runs until then. A timer that the guard or a power cut has ended leaves no such note.
+     *
+     * @param notes the directory for it
+     */
+    static void noteStop(Path notes, String timer, Instant at, KitContext ctx) {
+        try {
+            Files.createDirectories(notes);
+            Files.setLastModifiedTime(Files.write(notes.resolve(timer), new byte[0]), FileTime.from(at));
+        } catch (IOException e) {
+            ctx.log().warn("cannot note the stop of {}, so its next start will warn of missing runs: {}", timer, e);
         }
     }
 
+    /** Reads and deletes what {@link #noteStop} has written. */
+    private static Optional<Instant> takeStop(Path notes, String timer, KitContext ctx) {
+        try {
+            Instant at = Files.getLastModifiedTime(notes.resolve(timer)).toInstant();
+            Files.delete(notes.resolve(timer));
+            return Optional.of(at);
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        } catch (IOException e) {
+            ctx.log().warn("cannot tell when {} has stopped: {}", timer, e);
+            return Optional.empty();
+        }
+    }
+
+    /** The warning that runs may be missing between the last owner's timer and this one, which has just started. */
+    Optional<String> afterStart(Systemctl systemctl, String timer, String job, Path notes) throws KitException {
+        KitContext ctx = systemctl.run().ctx();
+        Optional<Instant> prepared = Optional.ofNullable(preparedAt.remove(timer))
+                .filter(_ -> ctx.ownership().cause() == Ownership.Cause.SWITCHOVER);
+        Optional<Instant> stoppedHere = takeStop(notes, timer, ctx);
+        Optional<String> lastOwner = ctx.ownership().lastOwner();
+        if (lastOwner.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Instant> since = wasLastOwner(ctx) ? stoppedHere : prepared.or(ctx::lastOwnerStopped);
+        var runs = new DueRuns(systemctl, schedule(systemctl, timer), Instant.now());
+        if (wasLastOwner(ctx) && since.isPresent() && runs.schedule().isPersistent()) {
+            return Optional.empty(); // systemd makes up for them
+        }
+        return doubt(runs, timer, job, lastOwner.get(), since)
+                .map(doubt -> doubt + ". Next, if the job's log on " + lastOwner.get()
+                        + " shows that a run is missing, on " + ctx.node() + ": systemctl start " + job);
+    }
+
     /**
-     * Why a run may be missing; empty if none is.
+     * Which runs may be missing; empty if none is.
      *
      * @param since until when the last owner is known to have started and finished the runs
      */
     private static Optional<String> doubt(
-            Systemctl systemctl, String timer, String job, String lastOwner, Optional<Instant> since)
-            throws KitException {
-        Optional<String> unknown = Optional.of(lastOwner + " may have skipped or interrupted a run of " + job);
+            DueRuns runs, String timer, String job, String lastOwner, Optional<Instant> since) throws KitException {
+        String doubt = lastOwner + " may have skipped or interrupted ";
         if (since.isEmpty()) {
-            return unknown;
+            return Optional.of(doubt + "the last runs of " + job + " that were due until " + TIME.format(runs.last()));
         }
-        TimerSchedule schedule = schedule(systemctl, timer);
+        TimerSchedule schedule = runs.schedule();
         if (schedule.isMonotonic() || schedule.calendars().isEmpty()) {
             return Optional.of(
                     "the interval of " + timer + " has begun anew, so a run of " + job + " may be early or late");
         }
-        Instant now = Instant.now();
-        // a run that is due in the second of the base time does not count as the next one
-        long base = since.get().minus(schedule.delay()).getEpochSecond() - 1;
-        List<String> argv = new ArrayList<>(List.of(systemctl.analyzer(), "calendar", "--base-time=@" + base, "--"));
-        argv.addAll(schedule.calendars());
-        ChildResult analyzed = systemctl.run().run(argv, Map.of());
-        if (!analyzed.succeeded()) {
-            return unknown;
-        }
-        return TimerSchedule.firstElapse(analyzed.out())
-                .filter(due -> !due.isAfter(now))
-                .map(due -> "a run of " + job + " was due at " + TIME.format(due) + ", and the move from " + lastOwner
-                        + " may have skipped or interrupted it");
+        return runs.since(since.get().minus(schedule.delay()))
+                .map(due -> due.first().equals(due.last())
+                        ? doubt + "the run of " + job + " that was due at " + TIME.format(due.first())
+                        : doubt + "the runs of " + job + " that were due from " + TIME.format(due.first()) + " until "
+                                + TIME.format(due.last()));
     }
 
-    /** The warning of the last takeover, until the job has started again. */
-    Optional<String> warning(Systemctl systemctl, String timer) throws KitException {
-        Warning warning = warnings.get(timer);
-        if (warning == null) {
+    /**
+     * Warns of a timer that has no next run, and has had none on this machine. {@code OnUnitActiveSec=} alone works on the node where the
+     * job was once started by hand, and on no other.
+     */
+    static Optional<String> neverDue(Systemctl systemctl, UnitState timer) throws KitException {
+        if (!isTimer(timer.id()) || !timer.sub().equals("elapsed")) {
             return Optional.empty();
         }
-        if (Instant.now().isAfter(warning.until())
-                || !lastStart(systemctl, warning.job()).equals(warning.lastStart())) {
-            warnings.remove(timer, warning);
-            return Optional.empty();
-        }
-        return Optional.of(warning.text());
+        String last = systemctl.properties(timer.id(), LAST_TRIGGER).getOrDefault(LAST_TRIGGER, "");
+        return Set.of("", "n/a").contains(last)
+                        && schedule(systemctl, timer.id()).isMonotonic()
+                ? Optional.of(timer.id() + " will never start its job on "
+                        + systemctl.run().ctx().node()
+                        + ": it counts from a run on this machine. Next: give it OnCalendar= times on all nodes")
+                : Optional.empty();
     }
 
     /** Warns of a schedule that no other node can continue. */
@@ -166,9 +175,5 @@ final class TimerHandovers {
 
     private static TimerSchedule schedule(Systemctl systemctl, String timer) throws KitException {
         return TimerSchedule.read(systemctl.shown(timer, TimerSchedule.PROPERTIES));
-    }
-
-    private static String lastStart(Systemctl systemctl, String job) throws KitException {
-        return systemctl.properties(job, LAST_START).getOrDefault(LAST_START, "");
     }
 }

@@ -3,10 +3,8 @@ package io.genericark.kithost.adapter;
 import io.genericark.process.linux.SystemdTimeSpan;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,7 +23,7 @@ record TimerSchedule(List<String> calendars, boolean isMonotonic, boolean isPers
 
     /** The time of an expression: the line in UTC, which follows the one in local time unless the two are the same. */
     private static final Pattern ELAPSE = Pattern.compile(
-            "Next elapse: \\w+ (?:.*\\n *\\(in UTC\\): \\w+ )?(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:\\d\\d)");
+            "(?:Next elapse|Iter\\S* #\\d+): \\w+ (?:.*\\n *\\(in UTC\\): \\w+ )?(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:\\d\\d)");
 
     private static final Duration YEAR = Duration.ofDays(366);
 
@@ -46,11 +44,13 @@ record TimerSchedule(List<String> calendars, boolean isMonotonic, boolean isPers
                         .reduce(Duration.ZERO, Duration::plus));
     }
 
-    /** The earliest time in the output of {@code systemd-analyze calendar}; empty if no expression elapses again. */
-    static Optional<Instant> firstElapse(String analyzed) {
+    /** The times in the output of {@code systemd-analyze calendar}, the earliest first. */
+    static List<Instant> elapses(String analyzed) {
         return ELAPSE.matcher(analyzed)
                 .results()
                 .map(found -> Instant.parse(found.group(1) + "T" + found.group(2) + "Z"))
-                .min(Comparator.naturalOrder());
+                .distinct()
+                .sorted()
+                .toList();
     }
 }

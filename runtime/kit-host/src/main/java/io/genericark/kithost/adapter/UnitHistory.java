@@ -18,6 +18,11 @@ final class UnitHistory {
     private final Map<String, Observation> last = new ConcurrentHashMap<>();
     private final Map<String, Boolean> unwatched = new ConcurrentHashMap<>();
     private final TimerHandovers timers = new TimerHandovers();
+    private final JobWarnings jobs = new JobWarnings();
+
+    JobWarnings jobs() {
+        return jobs;
+    }
 
     /** What is remembered of the moves of timers. */
     TimerHandovers timers() {

@@ -4,7 +4,6 @@ import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** The job that a timer or a path unit starts. It is meant to end by itself, so a move lets it finish where it can. Blocks meanwhile. */
 final class UnitJobs {
@@ -39,29 +38,37 @@ final class UnitJobs {
         }
     }
 
-    /** Waits for the job of a stopped trigger, as long as that leaves systemd its full time to stop the job. */
-    static void letFinish(Systemctl systemctl, UnitState trigger) throws KitException {
+    /**
+     * Waits for the job of a stopped trigger, as long as that leaves systemd its full time to stop the job. Warns of a last run that has not
+     * ended well, because no check follows. Returns whether no run is left to interrupt.
+     */
+    static boolean letFinish(Systemctl systemctl, UnitState trigger) throws KitException {
         KitContext ctx = systemctl.run().ctx();
+        boolean haveEnded = true;
         for (UnitState job : jobs(systemctl, trigger)) {
+            UnitState last = job;
             if (isRunning(job)) {
                 Duration stop = UnitTimeouts.of(systemctl, job.id()).actions().remove();
-                if (!awaitEnd(systemctl, job, ctx.timeLeft().minus(stop))) {
-                    ctx.log().warn("stopping the job {} before it has finished", job.id());
-                }
+                var _ = awaitEnd(systemctl, job, ctx.timeLeft().minus(stop));
+                last = systemctl.show(job.id());
+            }
+            if (isRunning(last)) {
+                haveEnded = false;
+                ctx.warn("the job " + job.id() + " was stopped before it had finished. Next, on " + ctx.node()
+                        + ": journalctl -u " + job.id());
+            } else if (last.isFailed()) {
+                ctx.warn(failure(systemctl, last));
             }
         }
+        return haveEnded;
     }
 
-    /** A warning if the last run has failed. Another node would hardly do better, so the trigger stays healthy. */
-    static Optional<String> failure(Systemctl systemctl, UnitState trigger) throws KitException {
-        return jobs(systemctl, trigger).stream()
-                .filter(UnitState::isFailed)
-                .map(job -> "the job " + job.id() + " is " + job.words() + ". Next, on "
-                        + systemctl.run().ctx().node() + ": journalctl -u " + job.id())
-                .findFirst();
+    static String failure(Systemctl systemctl, UnitState job) {
+        return "a run of " + job.id() + " has failed. Next, on "
+                + systemctl.run().ctx().node() + ": journalctl -u " + job.id();
     }
 
-    private static List<UnitState> jobs(Systemctl systemctl, UnitState trigger) throws KitException {
+    static List<UnitState> jobs(Systemctl systemctl, UnitState trigger) throws KitException {
         return systemctl.show(areStartedBy(trigger.id()) ? trigger.triggered() : List.of());
     }
 

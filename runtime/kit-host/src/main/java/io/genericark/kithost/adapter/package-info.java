@@ -9,7 +9,8 @@
  *   <li>{@code FenceAgents}, {@code FenceMetaData}, {@code UnsafeFenceAgents}, {@code FenceKit}, {@code FenceParameters},
  *       {@code FenceRun}: fence agents.
  *   <li>{@code SystemdKit}, {@code UnitState}, {@code UnitHistory}, {@code UnitStarters}, {@code UnitTimeouts}, {@code LoadProblem}:
- *       systemd units. {@code UnitJobs}, {@code TimerHandovers} and {@code TimerSchedule} move the jobs of timers.
+ *       systemd units. {@code UnitJobs}, {@code TimerHandovers} and {@code TimerSchedule} move the jobs of timers;
+ *       {@code DueRuns} and {@code JobWarnings} report the runs that are missing or have failed.
  *   <li>{@code AdapterKit}, {@code AdapterRun}, {@code AgentXml}: what they have in common.
  *   <li>{@code ReleaseScript}, {@code OcfRelease}: what the guard runs when the lease expires.
  * </ul>

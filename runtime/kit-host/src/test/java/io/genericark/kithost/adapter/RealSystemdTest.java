@@ -17,6 +17,7 @@ import io.genericark.kithost.child.Children;
 import io.genericark.process.ProcessMarker;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -233,21 +234,108 @@ class RealSystemdTest extends SystemdKitTest {
         assertThat(switchedOver(machine.kit("systemd:sleeper.timer")).warnings())
                 .singleElement()
                 .asString()
-                .contains("a run of sleeper.service was due at " + due, "systemctl start sleeper.service");
+                .contains("the run of sleeper.service that was due at " + due, "systemctl start sleeper.service");
     }
 
     @Test
-    void aTimerWarnsAfterAFailoverUntilItsJobHasStartedAgain() throws Exception {
+    void theWarningOfAFailoverNamesTheLastRunAndOutlastsTheNextOne() throws Exception {
         RecoveryKit kit = yearlyTimerWithAnOldStamp();
         ContractContext resource = timerFrom("node-b", Ownership.Cause.FAILOVER);
         kit.restore(resource);
         String warning = resource.warnings().getFirst();
-        assertThat(warning).contains("node-b may have skipped or interrupted a run of sleeper.service");
-        assertThat(kit.quickCheck(resource)).isEqualTo(Health.healthy(warning));
+        assertThat(warning)
+                .startsWith(
+                        "node-b may have skipped or interrupted the last runs of sleeper.service that were due until "
+                                + systemd.run("date +%Y").strip() + "-01-01 00:00:00 UTC");
 
         units.start("sleeper.service");
 
+        assertThat(kit.quickCheck(resource)).isEqualTo(Health.healthy(warning));
+    }
+
+    @Test
+    void aTimerNamesAllRunsThatWereDueDuringAMove() throws Exception {
+        List<String> due = systemd.run("for ago in 9 5; do date -u -d \"$ago seconds ago\" '+%F %T UTC'; done")
+                .lines()
+                .toList();
+        units.install(
+                "sleeper.timer",
+                "[Timer]",
+                "AccuracySec=1h",
+                "OnCalendar=" + due.getLast(),
+                "OnCalendar=" + due.getFirst());
+
+        assertThat(switchedOver(machine.kit("systemd:sleeper.timer")).warnings())
+                .singleElement()
+                .asString()
+                .contains("that were due from " + due.getFirst() + " until " + due.getLast());
+    }
+
+    @Test
+    void aTimerThatRestartsOnItsNodeNamesTheRunThatItHasMissed() throws Exception {
+        String due = systemd.run("date -u -d '5 seconds ago' '+%F %T UTC'").strip();
+        units.install("sleeper.timer", "[Timer]", "AccuracySec=1h", "OnCalendar=2199-01-01", "OnCalendar=" + due);
+
+        assertThat(restarted(machine.kit("systemd:sleeper.timer")).warnings())
+                .singleElement()
+                .asString()
+                .contains("the run of sleeper.service that was due at " + due);
+    }
+
+    @Test
+    void aTimerThatReturnsToItsNodeWarnsOnlyIfItWasNotStoppedInGoodOrder() throws Exception {
+        RecoveryKit kit = yearlyTimerWithAnOldStamp();
+        ContractContext orderly = restarted(kit);
+        assertThat(orderly.warnings()).isEmpty();
+        units.start("sleeper.service");
+        Machine.release(orderly.letGoSteps().getLast());
+        kit.remove(orderly);
+
+        ContractContext resource = timerFrom("node-a", Ownership.Cause.RESTART);
+        kit.restore(resource);
+
+        assertThat(resource.warnings())
+                .singleElement()
+                .asString()
+                .startsWith("node-a may have skipped or interrupted the last runs of sleeper.service");
+    }
+
+    private ContractContext restarted(RecoveryKit kit) throws Exception {
+        kit.restore(resource("sleeper.timer"));
+        kit.remove(resource("sleeper.timer"));
+        ContractContext resource = timerFrom("node-a", Ownership.Cause.RESTART);
+        kit.restore(resource);
+        return resource;
+    }
+
+    @Test
+    void aFailedRunIsAWarningAlthoughTheNextOneBeganBeforeTheCheck() throws Exception {
+        RecoveryKit kit = yearlyTimerWithAnOldStamp();
+        ContractContext resource = resource("sleeper.timer");
+        kit.restore(resource);
+        units.start("sleeper.service");
         assertThat(kit.quickCheck(resource)).isEqualTo(Health.healthy());
+
+        breakResource();
+        units.start("sleeper.service");
+        systemd.run("journalctl --sync");
+
+        Health failed =
+                Health.healthy("a run of sleeper.service has failed. Next, on node-a: journalctl -u sleeper.service");
+        assertThat(kit.quickCheck(resource)).isEqualTo(failed);
+        assertThat(kit.quickCheck(resource)).isEqualTo(failed);
+    }
+
+    @Test
+    void aTimerThatCountsFromARunOnAnotherMachineSaysThatItIsNeverDue() throws Exception {
+        units.install("never.service", "[Service]", "ExecStart=/bin/true");
+        units.install("never.timer", "[Timer]", "OnUnitActiveSec=1h");
+        RecoveryKit kit = machine.kit("systemd:never.timer");
+        ContractContext resource = resource("never.timer");
+
+        kit.restore(resource);
+
+        assertThat(resource.warnings()).singleElement().asString().startsWith("never.timer will never start its job");
     }
 
     @Test

@@ -283,7 +283,7 @@ class SystemdKitTest extends RecoveryKitContract {
         units.create(machine.directory().resolve("done"));
 
         assertThat(remove.get()).isTrue();
-        assertThat(resource.logLines()).noneMatch(line -> line.contains("before it has finished"));
+        assertThat(resource.warnings()).isEmpty();
     }
 
     @Test
@@ -335,7 +335,35 @@ class SystemdKitTest extends RecoveryKitContract {
 
         breakResource();
 
-        assertThat(warning("sleeper.timer")).startsWith("the job sleeper.service is failed (failed, result signal)");
+        assertThat(warning("sleeper.timer")).startsWith("a run of sleeper.service has failed");
+    }
+
+    @Test
+    void aRemoveWarnsOfTheJobThatItInterrupts() throws Exception {
+        RecoveryKit kit = trigger("timer");
+        kit.restore(resource("sleeper.timer"));
+        units.start("sleeper.service");
+        ContractContext resource = resource("sleeper.timer").within(Duration.ofSeconds(60));
+
+        kit.remove(resource);
+
+        assertThat(resource.warnings())
+                .singleElement()
+                .asString()
+                .startsWith("the job sleeper.service was stopped before it had finished");
+    }
+
+    @Test
+    void aRemoveWarnsOfAFailedRunThatNoCheckHasSeen() throws Exception {
+        RecoveryKit kit = trigger("timer");
+        kit.restore(resource("sleeper.timer"));
+        units.start("sleeper.service");
+        breakResource();
+        ContractContext resource = resource("sleeper.timer");
+
+        kit.remove(resource);
+
+        assertThat(resource.warnings()).singleElement().asString().startsWith("a run of sleeper.service has failed");
     }
 
     @Test

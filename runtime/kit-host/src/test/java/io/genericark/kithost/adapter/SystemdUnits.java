@@ -16,7 +16,7 @@ final class SystemdUnits implements Units {
     SystemdUnits(SystemdMachine systemd, Machine machine) throws IOException {
         this.systemd = systemd;
         this.systemctl = machine.directory().resolve("systemctl");
-        for (String program : List.of("systemctl", "systemd-analyze")) {
+        for (String program : List.of("systemctl", "systemd-analyze", "journalctl")) {
             Machine.executable(
                     systemctl.resolveSibling(program),
                     "#!/bin/sh\nexec " + String.join(" ", systemd.command(program)) + " \"$@\"\n");
