@@ -82,6 +82,7 @@ class MessageCatalogueTest {
         Stream.of(DataState.values()).map(DataState::word).forEach(used::add);
         used.addAll(STATES_OF_A_NODE);
         used.add(Preflight.Severity.WARNING.name());
+        used.add("correct them with `ark resource set {} NAME=VALUE`"); // the kit-host fills in the tag
         used.add("its " + KitAction.PREFLIGHT.word() + " failed");
         var parser = new MessageParser(CATALOGUE.keySet());
         Stream.of(

@@ -154,7 +154,7 @@ final class Reader {
                 .filter(step -> !step.isEmpty());
     }
 
-    private void play(String steps) {
+    void play(String steps) {
         split(steps)
                 .filter(step -> !topology.omits(step))
                 .forEach(step -> explained(step, () -> {
@@ -309,7 +309,7 @@ final class Reader {
     }
 
     /** Returns what the command prints. */
-    private String type(String prompt, String typed) {
+    String type(String prompt, String typed) {
         var line = typed.replaceFirst(" {2,}#.*", "");
         if (line.equals("echo $?")) {
             return exitCode + "\n";
@@ -355,7 +355,7 @@ final class Reader {
         }
     }
 
-    private SimulatedCluster cluster() {
+    SimulatedCluster cluster() {
         if (cluster == null) {
             throw new IllegalArgumentException("there is no cluster yet: begin with 'use SITUATION' or 'nodes ...'");
         }

@@ -56,6 +56,7 @@ final class Browser implements AutoCloseable {
                         "--hide-scrollbars",
                         "--lang=en-US",
                         "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+        options.setAcceptInsecureCerts(true); // tests make their own certificates
         options.setCapability("goog:loggingPrefs", Map.of(LogType.BROWSER, "ALL"));
         driver = new ChromeDriver(
                 new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
@@ -85,6 +86,14 @@ final class Browser implements AutoCloseable {
                         .containsSubsequence(parts));
     }
 
+    /** Waits until no element matches. */
+    void seesNo(String selector) {
+        await().atMost(Waiting.GENEROUS)
+                .untilAsserted(
+                        () -> assertThat(script("return document.querySelector(arguments[0])?.outerHTML", selector))
+                                .isNull());
+    }
+
     /** Whether the middle of the element is in the window, and nothing covers it. */
     boolean isOnScreen(String selector) {
         return Boolean.TRUE.equals(script("""
@@ -109,8 +118,15 @@ final class Browser implements AutoCloseable {
         use(selector, element -> element.sendKeys(Keys.chord(Keys.CONTROL, "a"), text));
     }
 
+    /** Chooses by the property, because an option whose label is its value need not have the attribute. */
     void choose(String selector, String value) {
-        click(selector + " option[value='" + value + "']");
+        use(
+                selector,
+                list -> list.findElements(By.tagName("option")).stream()
+                        .filter(option -> value.equals(option.getDomProperty("value")))
+                        .findFirst()
+                        .orElseThrow(() -> new NoSuchElementException(selector + " has no option " + value))
+                        .click());
     }
 
     /** Focuses the element, and presses Enter. */
@@ -189,7 +205,7 @@ final class Browser implements AutoCloseable {
         return Integer.parseInt(String.valueOf(script("return document.documentElement[arguments[0]]", property)));
     }
 
-    private void resize(int width, int height) {
+    void resize(int width, int height) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));

@@ -258,6 +258,8 @@ class ManyResourcesIT {
         browser.click("dialog .primary");
         browser.sees("dialog[open]", "ark resource depend report shop-42-disk-01");
         browser.press(Keys.ESCAPE);
+        browser.sees("dialog[open] h2", "Create resource");
+        browser.press(Keys.ESCAPE);
     }
 
     private static void filtersInJapanese(Browser browser) throws IOException {

@@ -4,6 +4,8 @@ import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** The life of the Debian package and its service on three machines, while a client is served: from an upgrade to the purge. */
 @Tag("long")
@@ -114,6 +117,56 @@ class ServiceIT {
         assertThat(cluster.onAll("ark resource check web --node " + owner).lines())
                 .filteredOn(line -> line.startsWith("web on " + owner + ": HEALTHY"))
                 .hasSize(3);
+    }
+
+    @Test
+    void thePageRunsAsAServiceWithTlsAndRestartsWithItsNode(@TempDir Path directory) throws Exception {
+        var address = cluster.address("node-c");
+        var certificate = PageCertificate.make(directory, address);
+        cluster.onAll("cat >/tmp/ui.crt <<'END'\n" + Files.readString(certificate.file()) + "END");
+        cluster.on("node-c", """
+                cp /tmp/ui.crt /etc/ark/ui.crt
+                install -m 600 /dev/stdin /etc/ark/ui.key <<'END'
+                %sEND
+                echo 'ARK_UI_OPTIONS=--listen 0.0.0.0 --name %s --tls-cert /etc/ark/ui.crt --tls-key /etc/ark/ui.key' >/etc/ark/ui.env
+                systemctl enable --now ark-ui
+                """.formatted(Files.readString(certificate.key()), address));
+        try {
+            var key = logInToThePage();
+            assertThat(askThePage(key, "overview", "")).contains("\"permission\":\"CHANGE\"", "\"tag\":\"web\"");
+            assertThat(askThePage(key, "plan", "{\"action\":\"restart\",\"tag\":\"web\",\"reason\":\"\"}"))
+                    .contains("ark resource restart web");
+
+            cluster.on("node-c", "systemctl restart ark");
+
+            eventually()
+                    .untilAsserted(
+                            () -> assertThat(askThePage(key, "overview", "")).contains("Your session has ended"));
+            assertThat(askThePage(logInToThePage(), "overview", "")).contains("\"tag\":\"web\"");
+        } finally {
+            cluster.on("node-c", "systemctl disable --now ark-ui; rm /etc/ark/ui.*");
+        }
+    }
+
+    /** Returns the key of the session. */
+    private String logInToThePage() throws Exception {
+        var link = eventually()
+                .until(() -> cluster.machines().run("node-c", "ark ui --link"), Debian.Said::ok)
+                .text()
+                .strip();
+        assertThat(link).startsWith("https://" + cluster.address("node-c") + ":7780/#");
+        var session =
+                askThePage("", "session", "{\"token\":\"" + URI.create(link).getFragment() + "\"}");
+        return new ObjectMapper().readTree(session).required("key").asString();
+    }
+
+    /** Asks node-c's page from another machine, as a browser does. A request with a body is a POST. */
+    private String askThePage(String key, String path, String body) throws Exception {
+        var page = "https://" + cluster.address("node-c") + ":7780";
+        var curl =
+                "curl -sS --cacert /tmp/ui.crt -b /tmp/cookies -c /tmp/cookies -H 'Origin: %s' -H 'X-Ark-Key: %s' %s %s/api/%s"
+                        .formatted(page, key, body.isEmpty() ? "" : "-d '" + body + "'", page, path);
+        return cluster.machines().run("node-a", curl).text();
     }
 
     @Test

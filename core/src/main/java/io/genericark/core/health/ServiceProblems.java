@@ -246,8 +246,8 @@ public final class ServiceProblems {
     }
 
     private static Message reasons(Map<NodeId, Message> failures) {
-        return failures.entrySet().stream()
-                .map(e -> Message.of("{} ({})", e.getKey(), e.getValue()))
+        return FailureReasons.of(failures).stream()
+                .map(each -> Message.of("{} ({})", Message.words(each.nodes()), each.why()))
                 .reduce((first, next) -> Message.of("{}, {}", first, next))
                 .orElse(Problem.NONE);
     }

@@ -35,6 +35,9 @@ public final class AdminJson {
     /** The format level from which a reply has {@link NodeReport#resetNotes}. */
     private static final int RESET_NOTES = 11;
 
+    /** The format level from which a reply has {@link AdminReply.Parameter#range}. */
+    private static final int RANGES = 11;
+
     private static final JsonMapper MAPPER = Codec.mapper();
     private static final Map<Class<?>, Map<String, Class<?>>> TYPES = new ConcurrentHashMap<>();
 
@@ -70,6 +73,11 @@ public final class AdminJson {
 
     /** A shell refuses a field that it does not know, and one of the version before may run until the upgrade is finished. */
     private static Object readableAt(int formatLevel, Object message) {
+        if (formatLevel < RANGES && message instanceof AdminReply.KitList) {
+            JsonNode list = MAPPER.valueToTree(message);
+            EarlierReplies.parameters(list).forEach(parameter -> parameter.remove("range"));
+            return list;
+        }
         if (formatLevel >= RESET_NOTES || !(message instanceof AdminReply.Snapshot(var state, var report))) {
             return message;
         }

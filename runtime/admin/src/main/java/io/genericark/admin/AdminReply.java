@@ -1,6 +1,10 @@
 package io.genericark.admin;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.genericark.api.ParameterSpec.Bounds;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Traceable.Trace;
 import io.genericark.audit.AuditEntry;
@@ -24,6 +28,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A node's reply. */
 public sealed interface AdminReply {
@@ -425,6 +430,7 @@ public sealed interface AdminReply {
      * One parameter of a kit; {@code defaultText} is empty when there is none, and {@code choices} when its values cannot be listed.
      *
      * @param advisory whether all this is only the documentation of an agent, which gets any value and no default
+     * @param range null if the kit declares none
      */
     record Parameter(
             String name,
@@ -433,9 +439,23 @@ public sealed interface AdminReply {
             String defaultText,
             String help,
             List<String> choices,
-            boolean advisory) {
+            boolean advisory,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
+            Bounds.@Nullable Range range) {
         public Parameter {
             choices = List.copyOf(choices);
+        }
+
+        public Parameter(
+                String name,
+                String type,
+                boolean required,
+                String defaultText,
+                String help,
+                List<String> choices,
+                boolean advisory) {
+            this(name, type, required, defaultText, help, choices, advisory, null);
         }
 
         public Parameter(

@@ -3,6 +3,8 @@ package io.genericark.admin;
 import io.genericark.codec.Codec;
 import io.genericark.core.NodeId;
 import java.util.Objects;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -15,6 +17,16 @@ final class EarlierReplies {
         if (reply.path("node") instanceof ObjectNode report) {
             completeReport(report);
         }
+        parameters(reply).forEach(parameter -> parameter.putIfAbsent("range", reply.nullNode()));
+    }
+
+    /** The parameters of all kits, if the reply is a {@link AdminReply.KitList}. */
+    static Stream<ObjectNode> parameters(JsonNode reply) {
+        return reply.path("kits")
+                .valueStream()
+                .flatMap(kit -> kit.path("parameters").valueStream())
+                .filter(ObjectNode.class::isInstance)
+                .map(ObjectNode.class::cast);
     }
 
     /** A field that an earlier node does not report gets its value from {@link NodeReport#blank}. */

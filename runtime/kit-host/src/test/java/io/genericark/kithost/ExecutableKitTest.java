@@ -147,7 +147,8 @@ class ExecutableKitTest {
         FromHost.Finished finished = host.run("envs", RESTORE, "noparam");
 
         assertThat(finished.outcome()).isEqualTo(Outcome.NOT_STARTED);
-        assertThat(finished.reason()).contains("parameter out-file is missing (where to)");
+        assertThat(finished.reason())
+                .contains("parameter out-file is missing (where to)", "ark resource set noparam NAME=VALUE");
     }
 
     @Test

@@ -20,7 +20,7 @@ public final class NodeText {
     public static String of(ClusterSnapshot snapshot, NodeRow node, Page layout) {
         var page = new NodeText(layout);
         page.line("node", node.node());
-        page.line("state", layout.translate(word(node.state())) + (snapshot.hasQuorum() ? "" : "?"));
+        page.line("state", layout.translate(word(node.shownState())) + (snapshot.hasQuorum() ? "" : "?"));
         page.line("role", layout.translate(node.role()));
         page.line("mode", layout.translate(word(node.mode())));
         if (!node.site().isEmpty()) {

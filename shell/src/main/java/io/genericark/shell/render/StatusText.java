@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -130,8 +131,15 @@ public final class StatusText {
     private String health() {
         var count =
                 status.problems().stream().filter(row -> row.cause() == null).count();
+        var silent = status.nodes().stream().filter(NodeRow::silent).findFirst();
         return switch (status.health()) {
-            case OK -> paint.apply(Tone.GOOD, page.translate("ok"));
+            // scripts read the word that goes with the exit code
+            case OK ->
+                silent.isPresent() && page.isTerminal()
+                        ? paint.apply(
+                                Tone.WARNING,
+                                page.translate("{} is silent", silent.get().node()))
+                        : paint.apply(Tone.GOOD, page.translate("ok"));
             case DEGRADED ->
                 paint.apply(
                         Tone.WARNING,
@@ -152,7 +160,7 @@ public final class StatusText {
         for (var node : status.nodes()) {
             var row = new ArrayList<Table.Cell>();
             row.add(cell(node.node()));
-            row.add(cell(markedIfUncertain(page.translate(NodeText.word(node.state()))), tone(node)));
+            row.add(cell(markedIfUncertain(page.translate(NodeText.word(node.shownState()))), tone(node)));
             row.add(cell(page.translate(node.role())));
             if (hasSites) {
                 row.add(cell(node.site().isEmpty() ? "-" : node.site()));
@@ -170,7 +178,7 @@ public final class StatusText {
         if (node.state().equals("lost")) {
             return Tone.BAD;
         }
-        return node.state().equals("online") ? Tone.GOOD : Tone.WARNING;
+        return node.shownState().equals("online") ? Tone.GOOD : Tone.WARNING;
     }
 
     private String paths(NodeRow node) {
@@ -188,12 +196,18 @@ public final class StatusText {
         var indent = rows.size() == status.resources().size() ? "  " : "";
         var table = new Table("RESOURCE", "KIT", "STATE", "ON", "SINCE", "LAST CHECK", "NOTE");
         var protection = verdicts();
+        var silent = status.nodes().stream()
+                .filter(node -> node.silent() && page.isTerminal())
+                .map(NodeRow::node)
+                .collect(Collectors.toSet());
         for (var resource : rows) {
+            UnaryOperator<String> marked =
+                    silent.contains(resource.on()) ? word -> word + "?" : this::markedIfUncertain;
             table.row(
                     cell(indent.repeat(resource.depth()) + resource.tag()),
                     cell(resource.kit()),
-                    cell(markedIfUncertain(StateWords.of(resource.state(), page)), tone(resource)),
-                    cell(resource.on().isEmpty() ? "-" : markedIfUncertain(resource.on())),
+                    cell(marked.apply(StateWords.of(resource.state(), page)), tone(resource)),
+                    cell(resource.on().isEmpty() ? "-" : marked.apply(resource.on())),
                     cell(resource.on().isEmpty() ? "-" : DurationText.text(resource.sinceMillisAgo())),
                     cell(check(resource)),
                     note(protection.get(resource.tag()), note(resource)));

@@ -38,6 +38,8 @@ public record ClusterSnapshot(
         Map<String, String> kitSources,
         Map<Tag, Long> checkedAtMillis,
         ProtectionCache verdicts) {
+    private static final int SILENT_AFTER_HEARTBEATS = 4;
+
     public ClusterSnapshot {
         kitSources = Map.copyOf(kitSources);
         checkedAtMillis = Map.copyOf(checkedAtMillis);
@@ -70,6 +72,18 @@ public record ClusterSnapshot(
     public boolean isHeard(NodeId node) {
         return node.equals(report.node())
                 || peer(node).filter(peer -> peer.pathsUp() > 0).isPresent();
+    }
+
+    /**
+     * Whether a node that the cluster still counts on has missed several heartbeats in a row. It may be dead, which the state shows only after
+     * a lease, or just be slow. So views say it at once, but it is no problem, and changes no exit code.
+     */
+    public boolean isSilent(NodeId node) {
+        var known = state.nodes().get(node);
+        var longest = SILENT_AFTER_HEARTBEATS * state.timing().heartbeatMillis();
+        return known != null
+                && known.presence().mayAct()
+                && peer(node).filter(peer -> peer.heardMillisAgo() > longest).isPresent();
     }
 
     public boolean hasQuorum() {

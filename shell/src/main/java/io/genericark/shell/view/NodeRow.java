@@ -27,6 +27,7 @@ import java.util.function.Predicate;
  * @param version of ark; {@code older} for one that does not report itself, empty when it is not known
  * @param site where it is, as operators call it; empty when they have not said
  * @param maintenance also true while the mode is standby, if the node has both
+ * @param silent see {@link ClusterSnapshot#isSilent}
  */
 public record NodeRow(
         String node,
@@ -44,7 +45,8 @@ public record NodeRow(
         List<String> serving,
         String version,
         String site,
-        boolean maintenance) {
+        boolean maintenance,
+        boolean silent) {
     public NodeRow {
         suspectedBy = List.copyOf(suspectedBy);
         inService = List.copyOf(inService);
@@ -76,7 +78,13 @@ public record NodeRow(
                         ? snapshot.report().version()
                         : peer.map(NodeReport.PeerReport::version).orElse(""),
                 snapshot.state().policies().rules().siteOf(node.id()),
-                node.hasMaintenance());
+                node.hasMaintenance(),
+                snapshot.isSilent(node.id()));
+    }
+
+    /** The state as people read it. A suspicion says more than the silence that has caused it. */
+    public String shownState() {
+        return silent && suspectedBy.isEmpty() ? "silent" : state;
     }
 
     private static List<Tag> served(ClusterSnapshot snapshot, Hierarchy hierarchy) {

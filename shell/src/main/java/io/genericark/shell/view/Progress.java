@@ -7,6 +7,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.advice.ReleaseAdvice;
 import io.genericark.core.command.Command;
+import io.genericark.core.health.FailureReasons;
 import io.genericark.core.health.FencingProblems;
 import io.genericark.core.health.HealthProblems;
 import io.genericark.core.health.KitProblems;
@@ -26,7 +27,6 @@ import io.genericark.core.state.PausedParts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -176,17 +176,12 @@ public sealed interface Progress {
 
     /** Why a hierarchy is out of service. Each reason appears once, although the placement's cause repeats the last failure. */
     private static Message whyOut(Placement placement) {
-        var nodesByReason = new LinkedHashMap<Message, List<NodeId>>();
-        placement
-                .failedOn()
-                .forEach((node, why) -> nodesByReason
-                        .computeIfAbsent(why, _ -> new ArrayList<>())
-                        .add(node));
         var reasons = new ArrayList<Message>();
-        if (placement.cause().parts().noneMatch(nodesByReason::containsKey)) {
+        if (placement.cause().parts().noneMatch(placement.failedOn()::containsValue)) {
             reasons.add(placement.cause());
         }
-        nodesByReason.forEach((why, nodes) -> reasons.add(Message.of("{}: {}", Names.of(nodes), why)));
+        FailureReasons.of(placement.failedOn())
+                .forEach(each -> reasons.add(Message.of("{}: {}", Names.of(each.nodes()), each.why())));
         return Message.joined(reasons);
     }
 

@@ -3,6 +3,7 @@ package io.genericark.shell.view;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
+import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.advice.Advice;
@@ -13,10 +14,12 @@ import io.genericark.core.protection.Risk;
 import io.genericark.core.protection.ServiceProtection;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.candidates.KitCompatibility;
+import io.genericark.core.state.ClusterNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether a service that should run would come back if its machine died now.
@@ -82,14 +85,39 @@ public record ProtectionRow(
 
     /** A node without quorum does not know what has changed since it lost it. */
     private static ServiceProtection withoutQuorum(ClusterSnapshot snapshot, ServiceProtection service) {
-        var unknown = new Protection.Unknown(
+        return unknown(
+                service,
                 Message.of(MessageId.NO_QUORUM, snapshot.report().node()),
                 Advice.of(Remedies.inspect("ark cluster quorum")));
-        return new ServiceProtection(service.hierarchy(), service.owner(), null, unknown, List.of());
+    }
+
+    /** The state does not know yet whether a silent node is dead. That matters for the owner, the standby, and a vote that a failover needs. */
+    private static ServiceProtection withSilence(ClusterSnapshot snapshot, ServiceProtection service) {
+        if (!(service.verdict() instanceof Protection.Protected(NodeId standby))) {
+            return service;
+        }
+        var state = snapshot.state();
+        var others = state.nodes().values().stream()
+                .filter(node -> node.presence().mayAct() && !node.id().equals(service.owner()))
+                .map(ClusterNode::id)
+                .toList();
+        var votes = others.stream().filter(node -> !snapshot.isSilent(node)).count() + (state.store() == null ? 0 : 1);
+        var needed = Stream.concat(
+                Stream.of(Objects.requireNonNull(service.owner()), standby),
+                votes < state.majority() ? others.stream() : Stream.empty());
+        return needed.filter(snapshot::isSilent)
+                .findFirst()
+                .map(node -> unknown(service, Message.of("{} is silent", node), Advice.of(Remedies.why(node))))
+                .orElse(service);
+    }
+
+    private static ServiceProtection unknown(ServiceProtection service, Message why, Advice advice) {
+        var verdict = new Protection.Unknown(why, advice);
+        return new ServiceProtection(service.hierarchy(), service.owner(), null, verdict, List.of());
     }
 
     private static ProtectionRow of(ClusterSnapshot snapshot, ServiceProtection judged) {
-        var service = snapshot.hasQuorum() ? judged : withoutQuorum(snapshot, judged);
+        var service = snapshot.hasQuorum() ? withSilence(snapshot, judged) : withoutQuorum(snapshot, judged);
         return switch (service.verdict()) {
             case Protection.Protected _ -> row(service, Verdict.PROTECTED, "", -1, Message.EMPTY, Advice.NONE);
             case Protection.RestartsInPlace _ ->

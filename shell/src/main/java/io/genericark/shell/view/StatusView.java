@@ -1,10 +1,12 @@
 package io.genericark.shell.view;
 
 import io.genericark.core.Message;
+import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.advice.Advice;
 import io.genericark.core.advice.Remedies;
+import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.ClusterProblems;
 import io.genericark.core.health.Faults;
 import io.genericark.core.health.Problem;
@@ -175,6 +177,7 @@ public record StatusView(
     private static Problem noQuorum(ClusterSnapshot snapshot) {
         var view = QuorumView.of(snapshot);
         var inspect = Advice.of(Remedies.inspect("ark cluster quorum"));
+        var first = view.unheard().isEmpty() ? inspect : Advice.choice("{}; {}", startOneOf(view.unheard()), inspect);
         var isParted = snapshot.report().problems().stream().anyMatch(StoreProblems::isPartition);
         return new Problem(
                 Problem.Kind.STATE,
@@ -183,7 +186,15 @@ public record StatusView(
                 snapshot.report().node().value(),
                 view.problem(),
                 Message.EMPTY,
-                isParted ? inspect : new Advice(view.withLastResort(inspect.text()), inspect.options()));
+                isParted ? inspect : new Advice(view.withLastResort(first.text()), first.options()));
+    }
+
+    private static Remedy startOneOf(List<String> nodes) {
+        return Remedies.work(
+                Remedy.Task.START_NODE,
+                new NodeId(nodes.getFirst()),
+                "start a node that is down ({}): systemctl start ark",
+                Message.words(nodes));
     }
 
     private static Health health(ClusterSnapshot snapshot, List<ProblemRow> problems) {

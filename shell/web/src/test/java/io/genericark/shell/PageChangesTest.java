@@ -21,6 +21,7 @@ import io.genericark.shell.ui.Change.Position;
 import io.genericark.shell.ui.Change.Scope;
 import io.genericark.shell.ui.Commands;
 import io.genericark.shell.ui.Form;
+import io.genericark.shell.ui.UnfinishedChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -102,6 +103,7 @@ class PageChangesTest extends WithWebService {
         cluster.acceptOnly(2);
 
         assertThatThrownBy(() -> carryOut(shop(Map.of("port", "81"), Map.of(A, 1, B, 2))))
+                .isInstanceOf(UnfinishedChange.class)
                 .hasMessageStartingWith("NO QUORUM")
                 .hasMessageEndingWith("2 of 3 changes were made. Next: ark resource start shop");
     }

@@ -442,7 +442,10 @@ final class ActionRun {
         if (cause == null && context.timeLeft().isZero()) {
             cause = Outcome.TIMED_OUT;
         }
-        String said = thrown == null ? "" : Reasons.of(thrown);
+        // a kit's advice has the placeholder where the kit does not know its resource, as while it reads its parameters
+        String said = thrown == null
+                ? ""
+                : Reasons.of(thrown).replace("ark resource set TAG ", "ark resource set " + request.tag() + " ");
         if (cause != null) {
             String why = cause == Outcome.TIMED_OUT
                     ? request.action().word() + " took longer than " + request.timeoutMillis() + " ms"

@@ -463,7 +463,8 @@ final class NodeAdmin implements AdminService {
                 spec.defaultText().orElse(""),
                 spec.help(),
                 choices(spec),
-                kit.isAdvisory(spec.name()));
+                kit.isAdvisory(spec.name()),
+                spec.bounds() instanceof Bounds.Range range ? range : null);
     }
 
     private static List<String> choices(ParameterSpec spec) {

@@ -100,7 +100,8 @@ public final class DraftCluster {
                                 it.defaultText().orElse(""),
                                 it.help(),
                                 List.of(),
-                                info.isAdvisory(it.name())))
+                                info.isAdvisory(it.name()),
+                                it.bounds() instanceof ParameterSpec.Bounds.Range range ? range : null))
                         .toList(),
                 timeouts.restore().toMillis(),
                 timeouts.remove().toMillis(),

@@ -136,7 +136,7 @@ public final class KitCheck {
         }
     }
 
-    /** Checks the types of the values. Only the kit knows its bounds, and only the nodes know secrets. */
+    /** Checks the types and the ranges of the values. Only the nodes know secrets. */
     public static void readable(Kit kit, Map<String, String> given) {
         for (var parameter : kit.parameters()) {
             Optional.ofNullable(given.get(parameter.name()))
@@ -156,10 +156,12 @@ public final class KitCheck {
         if (Passwords.secretIn(text).isPresent()) {
             return Optional.empty();
         }
+        var range = parameter.range();
         return Arrays.stream(ParameterType.values())
                 .filter(t -> t.name().equals(parameter.type()))
                 .findFirst()
                 .map(t -> ParameterSpec.optional(parameter.name(), t, parameter.help()))
+                .map(spec -> range == null ? spec : spec.within(range.min(), range.max()))
                 .map(spec -> parameter.advisory() && !parameter.choices().isEmpty()
                         ? spec.oneOf(parameter.choices().toArray(String[]::new))
                         : spec)

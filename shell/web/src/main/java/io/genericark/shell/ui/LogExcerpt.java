@@ -1,6 +1,7 @@
 package io.genericark.shell.ui;
 
 import io.genericark.core.Message;
+import io.genericark.logging.LogLine;
 import io.genericark.shell.session.EachNode;
 import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.session.NodeLogReader;
@@ -17,11 +18,14 @@ import org.slf4j.event.Level;
 record LogExcerpt(List<LoggedLine> lines, List<Message> missing) {
     private static final int LINES = 300;
 
+    /** For a resource, a node answers with the lines of its whole service, and this many of them are searched. */
+    private static final int SEARCHED = 1_000;
+
     /**
      * Blocks until all nodes have answered, or the access gives up.
      *
      * @param node empty for all
-     * @param tag empty for all
+     * @param tag only the lines that name this resource, and the output of its daemon; empty for all
      */
     static LogExcerpt read(NodeAccess access, String node, Level level, String tag) throws InterruptedException {
         var snapshot = access.bareSnapshot();
@@ -29,8 +33,9 @@ record LogExcerpt(List<LoggedLine> lines, List<Message> missing) {
         nodes.add(snapshot.report().node());
         nodes.removeIf(each -> !node.isEmpty() && !each.value().equals(node));
         var reader = new NodeLogReader(access, 0, level, tag);
-        var found = EachNode.ask(nodes, each -> reader.latest(each, LINES));
+        var found = EachNode.ask(nodes, each -> reader.latest(each, tag.isEmpty() ? LINES : SEARCHED));
         var lines = LoggedLine.merged(found.answers(), NodeLogReader.Part::lines).stream()
+                .filter(line -> tag.isEmpty() || line.source().equals(tag) || LogLine.mentions(line.text(), tag))
                 .filter(LoggedLine.eventsOnce())
                 .toList();
         return new LogExcerpt(

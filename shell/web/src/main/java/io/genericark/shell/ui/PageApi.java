@@ -69,7 +69,6 @@ public final class PageApi {
             String user,
             Permission permission,
             List<Tag> asking,
-            long silentAfterMillis,
             Map<String, Map<String, String>> parameters,
             Map<String, Message> notes,
             List<EventRow> events,
@@ -128,7 +127,6 @@ public final class PageApi {
                         .filter(hierarchy -> FailoverQuestions.isOpen(snapshot.state(), hierarchy))
                         .map(Hierarchy::name)
                         .toList(),
-                snapshot.state().timing().heartbeatMillis() * 5 / 2,
                 snapshot.state().resources().values().stream()
                         .collect(Collectors.toMap(resource -> resource.tag().value(), this::parameters)),
                 status.resources().stream()

@@ -66,7 +66,7 @@ public final class PageServer implements AutoCloseable {
      */
     public record Address(InetSocketAddress socket, String name, Optional<SSLContext> tls) {}
 
-    private record Refusal(Message error) {}
+    private record Refusal(Message error, boolean isUnfinished) {}
 
     private record Key(String key) {}
 
@@ -192,6 +192,11 @@ public final class PageServer implements AutoCloseable {
                 respond(exchange);
             } catch (CommandFailure e) {
                 refuse(exchange, status(e.exit()), e.message());
+            } catch (UnfinishedChange e) {
+                send(
+                        exchange,
+                        status(e.failure().exit()),
+                        new Refusal(e.failure().message(), true));
             } catch (RuntimeException e) {
                 LOG.error("a request of the page failed unexpectedly; please report it", e);
                 refuse(
@@ -314,7 +319,7 @@ public final class PageServer implements AutoCloseable {
     }
 
     private void refuse(HttpExchange exchange, int status, Message why) throws IOException {
-        send(exchange, status, new Refusal(why));
+        send(exchange, status, new Refusal(why, false));
     }
 
     private void send(HttpExchange exchange, int status, Object answer) throws IOException {

@@ -12,6 +12,7 @@
  * PageFiles      the files of the page
  * PageApi        the answers: views of the cluster, and actions
  * Change, Form   what the page may change, and what it asks for
+ * UnfinishedChange a change of which only some commands have run
  * ServiceRow     pure: the addresses of a service, and where it can move
  * LogExcerpt     the latest lines of the logs
  * VipObserver    keeps the diagrams of VIPs current

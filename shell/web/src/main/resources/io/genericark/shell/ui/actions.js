@@ -1,6 +1,6 @@
 // What a user can do. Every change first shows its plan, and the commands that do the same.
 
-import { logOut, post } from './api.js';
+import { UnfinishedError, logOut, post } from './api.js';
 import { dismissNotice, messageOf, notify, state, update } from './state.js';
 import { t } from './text.js';
 
@@ -121,6 +121,11 @@ export function giveReason(question, reason) {
   return makePlan({ ...question, change: { ...question.change, reason }, isStale: true });
 }
 
+/** A plan or a refusal from before the end of an outage says nothing about the cluster now. */
+export function renewPlan() {
+  return state.question && makePlan({ ...state.question, plan: null, refusal: '' });
+}
+
 /** @param {Question} question */
 async function makePlan(question) {
   update({ question });
@@ -144,7 +149,7 @@ export async function agree() {
   try {
     notify('done', (await post('apply', { ...question.change, plan: question.plan.id })).text);
   } catch (error) {
-    notify('failed', messageOf(error));
+    notify('failed', messageOf(error), error instanceof UnfinishedError);
   }
   dismissNotice(running);
 }

@@ -4,6 +4,7 @@ import { language, t } from './text.js';
 
 // Browsers send a cookie to every port of its host. Storage belongs to one port, so another user's server never learns this key.
 const KEY = 'ark-session-key';
+const HAS_LEFT = 'ark-has-left';
 const UNAUTHORIZED = 401;
 const READ_MILLIS = 5000;
 
@@ -11,6 +12,9 @@ const READ_MILLIS = 5000;
 export class RequestError extends Error {}
 
 export class LoggedOutError extends RequestError {}
+
+/** Only some commands of a change have run. The message lists the others. */
+export class UnfinishedError extends RequestError {}
 
 /** Exchanges the token of a one-time link for a session. */
 export async function logIn() {
@@ -24,6 +28,14 @@ export async function logIn() {
 export async function logOut() {
   await post('logout', {});
   localStorage.removeItem(KEY);
+  sessionStorage.setItem(HAS_LEFT, 'yes');
+}
+
+/** Whether the user has logged out before this page was loaded. Says so only once. */
+export function takeLogout() {
+  const hasLeft = sessionStorage.getItem(HAS_LEFT) !== null;
+  sessionStorage.removeItem(HAS_LEFT);
+  return hasLeft;
 }
 
 /**
@@ -60,7 +72,8 @@ async function request(path, query, options) {
     throw new RequestError(t('ark ui does not answer. Next: check that it still runs'), { cause });
   }
   if (!response.ok) {
-    throw response.status === UNAUTHORIZED ? new LoggedOutError(answer.error) : new RequestError(answer.error);
+    const Failure = (response.status === UNAUTHORIZED && LoggedOutError) || (answer.isUnfinished && UnfinishedError) || RequestError;
+    throw new Failure(answer.error);
   }
   return answer;
 }

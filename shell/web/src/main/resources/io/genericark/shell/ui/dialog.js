@@ -1,10 +1,11 @@
-// A form, or the question before a change. The browser keeps the focus in it, and closes it on Escape.
+// A form, or the question before a change. The browser keeps the focus in it, and Escape goes one step back.
 
 import { agree, giveReason } from './actions.js';
+import { refocus } from './focus.js';
 import { form } from './form.js';
 import { input } from './parts.js';
 import { h } from './preact.js';
-import { state, update } from './state.js';
+import { isOutdated, state, update } from './state.js';
 import { t } from './text.js';
 
 const LONGEST_REASON = 200;
@@ -19,7 +20,11 @@ export function dialog(status) {
   const stage = (question && 'question') || (draft && 'form') || '';
   /** @param {HTMLDialogElement | null} element */
   const ref = (element) => element && queueMicrotask(() => show(element, stage));
-  const onCancel = () => update({ question: null, draft: null });
+  /** @param {Event} event */
+  const onCancel = (event) => {
+    event.preventDefault(); // if the browser closes the dialog all the same, the next rendering opens it again
+    update(question ? { question: null } : { draft: null });
+  };
   return h('dialog', { ref, 'aria-labelledby': 'question', onCancel }, question ? content(question) : draft && form(draft, status));
 }
 
@@ -29,7 +34,10 @@ export function dialog(status) {
  */
 function show(element, stage) {
   if (!stage) {
-    element.close();
+    if (element.open) {
+      element.close();
+      refocus();
+    }
   } else if (!element.open) {
     element.showModal();
   } else if (stage !== focused) {
@@ -42,12 +50,14 @@ function show(element, stage) {
 function content(question) {
   const { title, text, change, plan, refusal, isStale } = question;
   const changes = plan !== null && plan.steps.length > 0;
+  const disabled = isStale || isOutdated();
   const leaving = (state.draft && t('Back')) || (refusal || (plan && !changes) ? t('Close') : t('Cancel'));
   return h(
     'div',
     { key: 'question' },
     h('h2', { id: 'question' }, title),
     refusal ? h('p', { class: 'problem bad', role: 'alert' }, refusal) : (!changes || text) && h('p', { role: 'status' }, summary(plan, text)),
+    changes && isOutdated() && h('p', { class: 'problem bad', role: 'alert' }, t('This plan may be out of date. It is made again when the cluster is back.')),
     plan?.warnings.map((warning) => h('p', { class: 'problem warning' }, warning)),
     changes &&
       change.reason !== undefined &&
@@ -71,8 +81,8 @@ function content(question) {
         h('button', { type: 'button', autofocus: true, onClick: () => update({ question: null }) }, leaving),
         changes &&
           (change.action === 'delete'
-            ? h('button', { type: 'button', class: 'primary danger', disabled: isStale, onClick: agree }, t('Delete'))
-            : h('button', { type: 'button', class: 'primary', disabled: isStale, onClick: agree }, t('Continue'))),
+            ? h('button', { type: 'button', class: 'primary danger', disabled, onClick: agree }, t('Delete'))
+            : h('button', { type: 'button', class: 'primary', disabled, onClick: agree }, t('Continue'))),
       ),
     ),
   );

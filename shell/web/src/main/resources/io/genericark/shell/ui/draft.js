@@ -35,7 +35,7 @@ export function openExtend(tag, priorities) {
  */
 function open(action, tag, given) {
   loads++;
-  const kit = { choices: null, choice: '', member: '', form: null, isLoading: false, error: '' };
+  const kit = { choices: null, choice: '', member: '', form: null, isLoading: false, showsPolicies: false, error: '' };
   const entries = { values: new Map(), perNode: [], policies: new Map(), priorities: new Map(), neededBefore: [], needs: [], needsSearch: '', now: false };
   update({ draft: { action, tag, ...kit, ...entries, ...given } });
 }
@@ -95,6 +95,8 @@ export function review(draft) {
     const values = changed(draft.values, form.values);
     const parameters = Object.fromEntries(values.filter(([, value]) => value !== ''));
     const policies = Object.fromEntries(changed(draft.policies, form.policyValues));
+    // the way back from a refusal must show the value that was refused
+    edit({ showsPolicies: draft.showsPolicies || Object.keys(policies).length > 0 });
     if (action === 'create') {
       ask(t('Create {}?', tag), '', { action, tag, kit: form.kit, parameters, policies, priorities, needs, starts: draft.now });
     } else {

@@ -241,5 +241,8 @@ function policies(draft, described) {
       : input({ id, placeholder: spec.preset, required: draft.action === 'edit' && Boolean(spec.preset) }, value, enter);
     return field(id, spec.name, control, help(spec.help));
   });
-  return h('details', { key: 'policies' }, h('summary', null, t('Policies')), fields);
+  /** @param {Event} event */
+  const onToggle = (event) => edit({ showsPolicies: /** @type {HTMLDetailsElement} */ (event.target).open });
+  const onInvalidCapture = () => edit({ showsPolicies: true });
+  return h('details', { key: 'policies', open: draft.showsPolicies, onToggle, onInvalidCapture }, h('summary', null, t('Policies')), fields);
 }

@@ -5,7 +5,7 @@ import { controls } from './menu.js';
 import { resourceActions, serviceActions } from './offers.js';
 import { advice, badge, button, card, details, input } from './parts.js';
 import { h } from './preact.js';
-import { FEW, services } from './services.js';
+import { FEW, isSilent, services } from './services.js';
 import { isOutdated, state, update } from './state.js';
 import { ago, t } from './text.js';
 
@@ -64,7 +64,7 @@ function head() {
 function body(group) {
   const { hierarchy, shown } = group;
   const { name, owner, failedOn } = hierarchy;
-  const { tone, word } = labelOf(group.condition);
+  const { tone, word } = labelOf(group.condition, isOutdated());
   const failed = Object.keys(failedOn).filter((node) => node !== owner);
   const hidden = group.troubled.filter((each) => !shown.includes(each)).length;
   const { main, more } = serviceActions(group);
@@ -160,7 +160,7 @@ function indent({ shown, members }, resource) {
 function row(group, resource) {
   const tag = resource.tag;
   const isOpen = state.opened === tag;
-  const { tone, word } = stateOf(resource.state);
+  const { tone, word } = stateOf(resource.state, isOutdated() || isSilent(group.overview.status, resource.on));
   const opens = h('button', { type: 'button', class: 'opens', 'aria-expanded': isOpen, onClick: () => update({ opened: isOpen ? '' : tag }) }, tag);
   const facts = [
     ...(Object.hasOwn(group.row.addresses, tag) ? addresses([group.row.addresses[tag]]) : []),
@@ -221,19 +221,23 @@ function opened(group, resource) {
   );
 }
 
-/** @param {string} code */
-function stateOf(code) {
+/**
+ * @param {string} code
+ * @param {boolean} mayHaveEnded
+ */
+function stateOf(code, mayHaveEnded) {
   /** @type {Record<string, Condition>} */
   const conditions = { ISP: 'healthy', ISU: 'warning', OSU: 'stopped', OSF: 'failed' };
-  return labelOf(conditions[code] ?? 'unknown');
+  return labelOf(conditions[code] ?? 'unknown', mayHaveEnded);
 }
 
 /**
  * @param {Condition} condition
+ * @param {boolean} mayHaveEnded
  * @returns {{tone: Tone, word: string}}
  */
-function labelOf(condition) {
-  if (isOutdated() && ['healthy', 'warning', 'partial'].includes(condition)) {
+function labelOf(condition, mayHaveEnded) {
+  if (mayHaveEnded && ['healthy', 'warning', 'partial'].includes(condition)) {
     return { tone: 'plain', word: t('was in service') };
   }
   switch (condition) {
@@ -241,6 +245,8 @@ function labelOf(condition) {
       return { tone: 'bad', word: t('failed') };
     case 'unknown':
       return { tone: 'bad', word: t('unknown') };
+    case 'silent':
+      return { tone: 'warning', word: t('no answer') };
     case 'down':
       return { tone: 'bad', word: t('out of service') };
     case 'warning':

@@ -1,9 +1,11 @@
 // The entry point and the layout. One state, rendered as a whole on every change.
 
+import { renewPlan } from './actions.js';
 import { logIn } from './api.js';
 import { demo } from './demo.js';
 import { dialog } from './dialog.js';
 import { doctor } from './doctor.js';
+import { keepingFocus } from './focus.js';
 import { grid } from './grid.js';
 import { events, operations } from './history.js';
 import { logs } from './logs.js';
@@ -21,7 +23,7 @@ const AGE_MILLIS = 1000;
 function page() {
   const overview = state.overview;
   if (!overview || state.isLoggedOut) {
-    return h('main', { class: 'alone' }, h('h1', null, 'Generic ARK'), card('waiting', state.failure ? t('No data') : t('Loading'), h('p', null, state.failure)));
+    return h('main', { class: 'alone' }, h('h1', null, 'Generic ARK'), card('waiting', whyEmpty(), h('p', null, state.failure)));
   }
   const isCurrent = !isOutdated();
   const permission = isCurrent ? overview.permission : 'READ';
@@ -39,6 +41,13 @@ function page() {
   ];
 }
 
+function whyEmpty() {
+  if (state.isLoggedOut) {
+    return state.hasLeft ? t('You have logged out') : t('Not logged in');
+  }
+  return state.failure ? t('No data') : t('Loading');
+}
+
 /**
  * @param {Overview} overview
  * @param {Permission} permission
@@ -47,7 +56,7 @@ function cards(overview, permission) {
   return [
     grid(overview, permission),
     nodes(overview, permission),
-    overview.vips.map((each) => vip(each)),
+    overview.vips.map((each) => vip(each, overview.status)),
     state.history && operations(state.history),
     events(overview),
     doctor(overview),
@@ -60,14 +69,9 @@ function notice(shown) {
 }
 
 function show() {
-  document.title = state.overview ? title(state.overview.status) : 'Generic ARK';
-  const focused = document.activeElement;
-  render(page(), /** @type {HTMLElement} */ (document.getElementById('page')));
+  document.title = state.overview && !state.isLoggedOut ? title(state.overview.status) : 'Generic ARK';
+  keepingFocus(() => render(page(), /** @type {HTMLElement} */ (document.getElementById('page'))));
   placeMenu();
-  // a row that moves loses the focus
-  if (focused instanceof HTMLElement && document.activeElement === document.body) {
-    focused.focus({ preventScroll: true });
-  }
 }
 
 async function useLink() {
@@ -86,4 +90,4 @@ addEventListener('pointerdown', closeMenuOutside);
 addEventListener('scroll', placeMenu, { capture: true });
 addEventListener('resize', placeMenu);
 setInterval(show, AGE_MILLIS); // the age of the data grows while a request hangs
-await poll();
+await poll(renewPlan);

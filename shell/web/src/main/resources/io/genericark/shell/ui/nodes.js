@@ -43,39 +43,24 @@ function storeRow(store, line) {
  */
 function row(node, overview, permission) {
   const isSelf = node.node === overview.status.node;
-  const serving = isOutdated() ? [] : node.serving;
+  const serving = isOutdated() || node.silent ? [] : node.serving;
+  const { tone, word } = stateOf(node.silent && node.state !== 'suspected' ? 'silent' : node.state);
+  const isLate = !isSelf && node.heardMillisAgo >= 0 && (node.silent || node.pathsUp === 0);
   const { main, more } = nodeActions(node, permission);
   return h(
     'li',
     { key: node.node, class: 'node', 'data-node': node.node },
     h('b', null, node.node),
-    nodeBadge(node, overview),
+    badge(tone, word),
     details(
       serving.length > FEW ? t('runs {} services', serving.length) : serving.length > 0 && t('serves {}', serving.join(', ')),
       node.role === 'witness' && t('witness'),
       node.site,
       isSelf ? t('this node') : t('{} of {} paths', node.pathsUp, node.paths),
-      isLate(node, overview) ? t('heard {}', ago(node.heardMillisAgo)) : node.pathsUp > 0 && node.roundTripMillis >= 0 && duration(node.roundTripMillis),
+      isLate ? t('heard {}', ago(node.heardMillisAgo)) : node.pathsUp > 0 && node.roundTripMillis >= 0 && duration(node.roundTripMillis),
     ),
     controls(`node-${node.node}`, t('Actions for {}', node.node), more, main),
   );
-}
-
-/**
- * @param {NodeRow} node
- * @param {Overview} overview
- */
-function isLate(node, overview) {
-  return node.node !== overview.status.node && node.heardMillisAgo > overview.silentAfterMillis;
-}
-
-/**
- * @param {NodeRow} node
- * @param {Overview} overview
- */
-function nodeBadge(node, overview) {
-  const { tone, word } = stateOf(isLate(node, overview) && node.state === 'online' ? 'silent' : node.state);
-  return badge(tone, word);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { askClear, askDelete, askDrain, askFailover, askMaintenance, askMove, askNodeMaintenance, askPrefer, askRestart, askStart, askStop } from './actions.js';
 import { openEdit, openExtend } from './draft.js';
+import { isSilent } from './services.js';
 import { state, update } from './state.js';
 import { t } from './text.js';
 
@@ -27,7 +28,8 @@ function offered(actions) {
  * @returns {{main: Action | undefined, more: Action[]}}
  */
 export function serviceActions(group) {
-  const { overview, permission, hierarchy, members, row } = group;
+  const { overview, permission, hierarchy, members } = group;
+  const row = possibleNow(group);
   const { name, owner } = hierarchy;
   if (permission === 'READ') {
     return { main: undefined, more: [] };
@@ -55,9 +57,20 @@ export function serviceActions(group) {
   return { main, more: [...more, ...stop, ...(permission === 'CHANGE' ? definitionActions(group, scope) : [])] };
 }
 
+/**
+ * A silent node can neither hand a service over nor take one.
+ *
+ * @param {Group} group
+ */
+function possibleNow({ overview: { status }, hierarchy, row }) {
+  return isSilent(status, hierarchy.owner)
+    ? { targets: [], canRestart: false }
+    : { targets: row.targets.filter((node) => !isSilent(status, node)), canRestart: row.canRestart };
+}
+
 /** @param {Group} group */
-function canStart({ hierarchy, row }) {
-  return Boolean(hierarchy.owner) || row.targets.length > 0;
+function canStart(group) {
+  return Boolean(group.hierarchy.owner) || possibleNow(group).targets.length > 0;
 }
 
 /**

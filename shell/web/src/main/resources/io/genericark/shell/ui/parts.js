@@ -11,7 +11,7 @@ import { t } from './text.js';
  * @param {Children[]} children
  */
 export function card(id, title, ...children) {
-  return h('section', { id, key: id, class: 'card', 'aria-labelledby': `${id}-title` }, h('h2', { id: `${id}-title` }, title), ...children);
+  return h('section', { id, key: id, class: 'card', tabIndex: -1, 'aria-labelledby': `${id}-title` }, h('h2', { id: `${id}-title` }, title), ...children);
 }
 
 /**

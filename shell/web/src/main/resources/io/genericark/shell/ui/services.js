@@ -6,7 +6,7 @@ export const FEW = 8;
 const MOST_TROUBLED = 3;
 
 /** @type {Condition[]} */
-const WORST_FIRST = ['failed', 'unknown', 'down', 'warning', 'stopped', 'partial', 'maintenance', 'healthy'];
+const WORST_FIRST = ['failed', 'unknown', 'silent', 'down', 'warning', 'stopped', 'partial', 'maintenance', 'healthy'];
 const TROUBLED_STATES = ['OSF', 'ILLSTATE', 'ISU'];
 
 /**
@@ -33,7 +33,7 @@ export function services(status, tags, { unfolded, opened }) {
       const isUnfolded = unfolded.get(hierarchy.name) ?? (tags.length <= FEW || matches.length < members.length);
       const kept = troubled.slice(0, MOST_TROUBLED);
       const shown = matches.filter((each) => isUnfolded || kept.includes(each) || each.tag === opened);
-      return { hierarchy, protection: verdicts.get(hierarchy.name), members, matches, troubled, shown, isUnfolded, condition: conditionOf(hierarchy, members, subjects) };
+      return { hierarchy, protection: verdicts.get(hierarchy.name), members, matches, troubled, shown, isUnfolded, condition: conditionOf(status, hierarchy, members, subjects) };
     })
     .filter((each) => each.matches.length > 0)
     .sort((a, b) => WORST_FIRST.indexOf(a.condition) - WORST_FIRST.indexOf(b.condition) || Number(isExposed(b)) - Number(isExposed(a)));
@@ -45,17 +45,27 @@ function isExposed({ protection }) {
 }
 
 /**
+ * @param {Status} status
+ * @param {string} node
+ */
+export function isSilent(status, node) {
+  return status.nodes.some((each) => each.node === node && each.silent);
+}
+
+/**
+ * @param {Status} status
  * @param {HierarchyRow} hierarchy
  * @param {ResourceRow[]} members
  * @param {Set<string>} subjects of the cluster's problems
  * @returns {Condition}
  */
-function conditionOf(hierarchy, members, subjects) {
+function conditionOf(status, hierarchy, members, subjects) {
   const states = new Set(members.map((each) => each.state));
   const runs = states.has('ISP') || states.has('ISU');
   const holds = {
     failed: states.has('OSF'),
     unknown: states.has('ILLSTATE'),
+    silent: isSilent(status, hierarchy.owner),
     down: hierarchy.wanted === 'IN_SERVICE' && !hierarchy.inService,
     warning: runs && members.some((each) => subjects.has(each.tag)),
     stopped: !runs,

@@ -1,7 +1,7 @@
 // Everything that the page shows, and how it is kept current.
 
 import { readAddress, writeAddress } from './address.js';
-import { LoggedOutError, RequestError, get } from './api.js';
+import { LoggedOutError, RequestError, get, takeLogout } from './api.js';
 import { language, t } from './text.js';
 
 const POLL_MILLIS = 400;
@@ -15,6 +15,7 @@ export const state = {
   receivedAt: 0,
   failure: '',
   isLoggedOut: false,
+  hasLeft: takeLogout(),
   history: null,
   operation: '',
   doctor: null,
@@ -31,6 +32,8 @@ export const state = {
 };
 
 let listener = () => {};
+/** When the page asked for the last overview that was current. */
+let currentAt = 0;
 let historyKey = '';
 let logKey = '';
 let logReadAt = 0;
@@ -57,13 +60,14 @@ export function update(change) {
 }
 
 /**
- * Replaces the notices of what has succeeded. A failure stays until it is closed.
+ * Replaces the notices of what has succeeded. A failure stays until it is closed, or until the outage in which it happened is over.
  *
  * @param {Notice['kind']} kind
  * @param {string} text
+ * @param {boolean} isLasting for a failure that leaves work to do
  */
-export function notify(kind, text) {
-  const notice = { kind, text };
+export function notify(kind, text, isLasting = kind !== 'failed') {
+  const notice = { kind, text, at: performance.now(), isLasting };
   update({ notices: [...state.notices.filter((each) => each.kind !== 'done'), ...(text ? [notice] : [])] });
   return notice;
 }
@@ -86,19 +90,32 @@ export function messageOf(error) {
   return t('This page has failed; the console of the browser says why. Next: reload it');
 }
 
-/** Keeps the last data when a request fails: it is shown with its age. */
-export async function poll() {
+/**
+ * Keeps the last data when a request fails: it is shown with its age.
+ *
+ * @param {() => void} onRecovery is called when the data is current again
+ */
+export async function poll(onRecovery) {
   try {
+    const askedAt = performance.now();
     /** @type {Overview} */
     const overview = await get('overview', { filter: state.filter });
-    update({ overview, receivedAt: performance.now(), failure: '', isLoggedOut: false });
+    const wasOutdated = isOutdated();
+    update({ overview, receivedAt: performance.now(), failure: '', isLoggedOut: false, hasLeft: false });
+    if (!isOutdated()) {
+      if (wasOutdated) {
+        update({ notices: state.notices.filter((each) => each.isLasting || each.at < currentAt) });
+        onRecovery();
+      }
+      currentAt = askedAt;
+    }
     refreshLog();
     refreshEvidence(overview.status);
     await refreshHistory(overview.status);
   } catch (error) {
     update({ failure: messageOf(error), isLoggedOut: error instanceof LoggedOutError });
   }
-  setTimeout(poll, document.hidden ? HIDDEN_POLL_MILLIS : POLL_MILLIS);
+  setTimeout(() => poll(onRecovery), document.hidden ? HIDDEN_POLL_MILLIS : POLL_MILLIS);
 }
 
 /**

@@ -4,6 +4,7 @@ import { leave } from './actions.js';
 import { menu } from './menu.js';
 import { advice, badge, number, toneOf } from './parts.js';
 import { h } from './preact.js';
+import { isSilent } from './services.js';
 import { isOutdated, messageOf, notify, state, update } from './state.js';
 import { ago, chooseLanguage, language, t } from './text.js';
 
@@ -29,6 +30,11 @@ function health(status) {
   }
   if (status.health === 'NO_QUORUM') {
     return { tone: 'bad', word: t('No quorum') };
+  }
+  // a suspected node is among the problems
+  const silent = status.nodes.find((each) => each.silent && each.state !== 'suspected');
+  if (silent) {
+    return { tone: 'warning', word: t('{} is silent', silent.node) };
   }
   if (count > 0) {
     return { tone: 'warning', word: count === 1 ? t('1 problem') : t('{} problems', count) };
@@ -72,7 +78,7 @@ function stops(status) {
   const all = stoppedServices(status).filter((each) => each.stopped || each.running.length > 0);
   const lines = all.slice(0, MOST_STOPS).map(({ name, owner, stopped, running }) => [
     h('span', null, h('b', null, name), ' ', stopped),
-    running.length > 0 && !isOutdated() && h('span', { class: 'advice' }, t('Still in service on {}: {}', owner, running.join(', '))),
+    running.length > 0 && !isOutdated() && !isSilent(status, owner) && h('span', { class: 'advice' }, t('Still in service on {}: {}', owner, running.join(', '))),
   ]);
   const more = all.length > MOST_STOPS ? [h('span', null, t('{} more; the filter state=stopped lists them', all.length - MOST_STOPS))] : [];
   return [...lines, ...more].map((line) => h('p', { class: 'problem plain stop' }, badge('plain', t('Stopped')), line));
@@ -119,9 +125,20 @@ function serving(status) {
   }
   const all = status.hierarchies;
   if (all.length > MOST_NAMED) {
-    return t('{} of {} services are running', all.filter((each) => each.serving).length, all.length);
+    return t('{} of {} services are running', all.filter((each) => each.serving && !isSilent(status, each.owner)).length, all.length);
   }
-  return all.map((each) => (each.serving ? t('{} is served by {}', each.name, each.owner) : t('{} is not in service', each.name))).join(' · ');
+  return all.map((each) => server(status, each)).join(' · ');
+}
+
+/**
+ * @param {Status} status
+ * @param {HierarchyRow} service
+ */
+function server(status, { name, owner, serving: isServed }) {
+  if (!isServed) {
+    return t('{} is not in service', name);
+  }
+  return isSilent(status, owner) ? t('{} was served by {}', name, owner) : t('{} is served by {}', name, owner);
 }
 
 /**

@@ -16,6 +16,8 @@ interface NodeRow {
   paths: number;
   roundTripMillis: number;
   serving: string[];
+  /** It has missed several heartbeats, but is not lost yet. */
+  silent: boolean;
 }
 
 interface HierarchyRow {
@@ -32,6 +34,8 @@ interface ResourceRow {
   tag: string;
   kit: string;
   state: string;
+  /** The node of its service, if there is one. */
+  on: string;
   monitoring: string;
   doing: string;
   stopped: string;
@@ -80,8 +84,8 @@ interface Status {
   store: string;
 }
 
-/** Of a whole service. One that is down should run, and one that is stopped should not. */
-type Condition = 'failed' | 'unknown' | 'down' | 'warning' | 'stopped' | 'partial' | 'maintenance' | 'healthy';
+/** Of a whole service. One that is down should run, and one that is stopped should not. The node of a silent one does not answer. */
+type Condition = 'failed' | 'unknown' | 'silent' | 'down' | 'warning' | 'stopped' | 'partial' | 'maintenance' | 'healthy';
 
 interface Service {
   hierarchy: HierarchyRow;
@@ -140,8 +144,6 @@ interface Overview {
   permission: Permission;
   /** The hierarchies that wait for an answer to whether they may fail over. */
   asking: string[];
-  /** A node that has not been heard for longer has missed a heartbeat. */
-  silentAfterMillis: number;
   parameters: Record<string, Record<string, string>>;
   /** Those of the resources, translated. */
   notes: Record<string, string>;
@@ -248,6 +250,7 @@ interface Draft {
   /** The parameters that show a value for each node. */
   perNode: string[];
   policies: Map<string, string>;
+  showsPolicies: boolean;
   /** Only the nodes that are chosen. */
   priorities: Map<string, string>;
   neededBefore: string[];
@@ -266,6 +269,10 @@ interface Log {
 interface Notice {
   kind: 'running' | 'done' | 'failed';
   text: string;
+  /** By performance.now(). */
+  at: number;
+  /** It stays when the cluster is back after an outage. */
+  isLasting: boolean;
 }
 
 interface Examination {
@@ -304,6 +311,8 @@ interface PageState {
   /** Why the overview is not current; empty while it is. */
   failure: string;
   isLoggedOut: boolean;
+  /** The user has just logged out. */
+  hasLeft: boolean;
   history: OperationHistory | null;
   /** Empty for the latest. */
   operation: string;

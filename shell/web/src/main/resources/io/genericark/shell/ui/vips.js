@@ -2,26 +2,48 @@
 
 import { card, command } from './parts.js';
 import { h } from './preact.js';
+import { isSilent } from './services.js';
+import { isOutdated } from './state.js';
 import { ago, t } from './text.js';
 
 /** Of the paths that work, one for each of this many regions. */
 const SHOWN = 4;
 
-/** @param {VipDiagram} diagram */
-export function vip(diagram) {
+/**
+ * @param {VipDiagram} diagram
+ * @param {Status} status
+ */
+export function vip(diagram, status) {
   const addresses = [...new Set(diagram.paths.map((each) => each.vip))].join(', ');
+  return card(`vip-${diagram.tag}`, t('How clients reach {}', addresses || diagram.tag), doubt(diagram, status) || paths(diagram));
+}
+
+/**
+ * Routes stay as they are when the node at their end dies, so they alone do not show that packets arrive.
+ *
+ * @param {VipDiagram} diagram
+ * @param {Status} status
+ */
+function doubt({ tag }, status) {
+  const owner = status.resources.find((each) => each.tag === tag)?.on ?? '';
+  if (isSilent(status, owner)) {
+    return h('p', null, t('{} is silent', owner));
+  }
+  return isOutdated() && h('p', null, t('It is not known where {} is in service.', tag));
+}
+
+/** @param {VipDiagram} diagram */
+function paths(diagram) {
   const broken = diagram.paths.filter((each) => each.result !== 'ARRIVES');
   const working = diagram.paths.filter((each) => each.result === 'ARRIVES');
   const shown = working.filter((each) => each === working.find((first) => first.place === each.place)).slice(0, SHOWN);
   const more = working.filter((each) => !shown.includes(each));
-  return card(
-    `vip-${diagram.tag}`,
-    t('How clients reach {}', addresses || diagram.tag),
+  return [
     diagram.problem && h('p', null, diagram.problem),
     [...broken, ...shown].map(path),
     more.length > 0 && h('details', null, h('summary', null, t('More paths that work: {}', more.length)), more.map(path)),
     diagram.paths.length > 0 && h('p', { class: 'dim' }, t('Route tables as read {}', ago(diagram.ageMillis))),
-  );
+  ];
 }
 
 /** @param {VipPath} way */

@@ -16,6 +16,7 @@ import io.genericark.shell.session.Time;
 import io.genericark.shell.ui.Change;
 import io.genericark.shell.ui.Commands;
 import io.genericark.shell.ui.Commands.Plan;
+import io.genericark.shell.ui.UnfinishedChange;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -55,8 +56,11 @@ public record ChangeRunner(Ark ark, Commands.Asker asker) {
             try {
                 printed.add(run(asker.node(), line).out());
             } catch (CommandFailure e) {
-                throw printed.isEmpty() ? e : partly(e, lines, printed.size());
+                throw printed.isEmpty() ? e : new UnfinishedChange(partly(e, lines, printed.size()));
             }
+        }
+        if (change instanceof Change.Drain(var node, var position) && position == Change.Position.ON) {
+            printed.add(asker.language().text(new DrainedServices(asker.node(), snapshot, node).await()));
         }
         return printed.stream().flatMap(String::lines).distinct().collect(Collectors.joining("\n"));
     }

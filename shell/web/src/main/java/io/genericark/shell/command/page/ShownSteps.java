@@ -34,17 +34,43 @@ record ShownSteps(Change change, ClusterState before, ClusterState after) {
     private static final Set<MessageId> EXTENSIONS =
             EnumSet.of(MessageId.RESOURCE_EXTENDED, MessageId.RESOURCE_UNEXTENDED, MessageId.SWITCHBACK_POSSIBLE);
 
+    /** Decisions that name neither the policy nor its value. */
+    private static final Set<MessageId> POLICIES = EnumSet.of(
+            MessageId.POLICY_SET,
+            MessageId.FAILOVER_POLICY_SET,
+            MessageId.COLOCATION_POLICY_SET,
+            MessageId.REPLICATION_POLICY_SET);
+
     List<Step> of(List<Step> steps) {
         var acts = steps.stream().anyMatch(step -> step.kind() != Step.Kind.DECIDED);
         var shown = new ArrayList<Step>();
         if (change instanceof Change.OfResource of && reorders() && !steps.isEmpty()) {
             newNodes(of.tag()).forEach(text -> shown.add(new Step(Step.Kind.DECIDED, text)));
         }
-        steps.stream()
-                .filter(step -> step.kind() != Step.Kind.DECIDED || !isInner(step.text(), acts))
-                .map(this::withoutAdviceThatItFollows)
-                .forEach(shown::add);
+        var policies = new ArrayList<>(policies());
+        for (var step : steps) {
+            if (POLICIES.contains(step.text().id())) {
+                shown.addAll(policies);
+                policies.clear();
+            } else if (step.kind() != Step.Kind.DECIDED || !isInner(step.text(), acts)) {
+                shown.add(withoutAdviceThatItFollows(step));
+            }
+        }
         return shown;
+    }
+
+    private List<Step> policies() {
+        if (change instanceof Change.Create create) {
+            return policies(create.tag(), create.policies());
+        }
+        return change instanceof Change.Edit edit ? policies(edit.tag(), edit.policies()) : List.of();
+    }
+
+    private static List<Step> policies(Tag tag, Map<String, String> values) {
+        return values.entrySet().stream()
+                .map(each -> Message.of("{} gets the policy {}={}", tag, each.getKey(), each.getValue()))
+                .map(text -> new Step(Step.Kind.DECIDED, text))
+                .toList();
     }
 
     private boolean reorders() {

@@ -9,6 +9,7 @@
  * Line            one of them
  * PlannedCluster  a copy of the cluster, on which they run for the plan
  * ShownSteps      pure: the steps of that plan that a person needs
+ * DrainedServices waits until the services of a drained node run elsewhere
  * ResourceForms   pure: the form of a resource, from the description of its kit
  * </pre>
  *
