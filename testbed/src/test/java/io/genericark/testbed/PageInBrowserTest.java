@@ -201,6 +201,67 @@ class PageInBrowserTest {
     }
 
     @Test
+    void aNewResourceJoinsAServiceThatKeepsItsNameAndIsStillServed() throws IOException {
+        open();
+        browser.click("[aria-label='Create resource']");
+        browser.type("#tag", "api");
+        browser.choose("#kit", "http-echo");
+        browser.type("#parameter-port", "8081");
+        browser.click("[name=needs-vip]");
+        browser.click(AGREE);
+
+        agree("api joins the service web");
+
+        browser.sees(ROW, "web", "in service", "stopped resources: 1", "protected by node-b");
+        browser.sees("header", "All is well", "web is served by node-a");
+        browser.pick("resource-api", "Delete resource api");
+        browser.sees("dialog[open] ol", "api deleted");
+        assertThat(browser.text("dialog ol")).doesNotContain("stops");
+        browser.click(AGREE);
+        browser.seesNo("[data-resource=api]");
+        browser.sees("header", "web is served by node-a");
+    }
+
+    @Test
+    void aServiceWithANameOfItsOwnHasAllItsActions() throws IOException {
+        open().play("ark service rename web shop");
+
+        browser.click("[aria-label='Move shop to node-b']");
+        agree("node-b starts web");
+        browser.sees(".notice.done", "shop is in service on node-b");
+        browser.pick("service-shop", "Let shop prefer node-b");
+        agree("shop prefers its nodes in this order: node-b");
+        browser.seesNo(".notice:not(.done)");
+        browser.pick("service-shop", "Edit nodes of shop");
+        browser.click("[name=node-node-c]");
+        browser.click(AGREE);
+        agree("shop can no longer run on node-c");
+        browser.seesNo(".notice:not(.done)");
+        browser.pick("service-shop", "Stop shop");
+        agree("node-b stops web", "node-b stops vip");
+        browser.seesNo(".notice:not(.done)");
+        browser.sees("header", "1 service is stopped", "shop is not in service");
+        browser.pick("service-shop", "Delete shop");
+        agree("web deleted");
+        browser.sees("#services", "There are no resources yet");
+    }
+
+    @Test
+    void aServiceThatRunsInPartIsShownAsThat() throws IOException {
+        open().play("""
+                ark resource create sftp --kit http-echo port=2222
+                ark resource depend sftp vip
+                kit sftp restore fails "no host key"
+                ark resource start sftp || true
+                advance 30s
+                """);
+
+        browser.sees(ROW + ".warning", "runs in part", "without sftp");
+        browser.sees("header", "problem", "web runs in part on node-");
+        browser.sees("[data-resource=web] .state", "in service");
+    }
+
+    @Test
     void aPlanRefusesAValueOutsideTheRangeOfItsKit() throws IOException {
         open();
         browser.click("[aria-label='Create resource']");

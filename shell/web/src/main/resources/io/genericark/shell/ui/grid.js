@@ -67,6 +67,12 @@ function body(group) {
   const { tone, word } = labelOf(group.condition, isOutdated());
   const failed = Object.keys(failedOn).filter((node) => node !== owner);
   const hidden = group.troubled.filter((each) => !shown.includes(each)).length;
+  const stopped = hierarchy.serving ? group.members.filter((each) => each.goal !== 'IN_SERVICE').length : 0;
+  const notes = [
+    hierarchy.partsDown.length > 0 && t('running without {}', hierarchy.partsDown.join(', ')),
+    stopped > 0 && t('stopped resources: {}', stopped),
+    hidden > 0 && t('{} more with problems', hidden),
+  ];
   const { main, more } = serviceActions(group);
   return h(
     'tbody',
@@ -75,7 +81,7 @@ function body(group) {
       'tr',
       { class: `hierarchy ${tone}` },
       h('th', { scope: 'rowgroup' }, title(group)),
-      cell('state', '', [badge(tone, word), hidden > 0 && h('span', { class: 'note dim' }, t('{} more with problems', hidden))]),
+      cell('state', '', [badge(tone, word), notes.map((note) => note && h('span', { class: 'note dim' }, note))]),
       cell('address', t('Address'), addresses(Object.values(group.row.addresses))),
       cell('owner', t('Node'), [owner && h('span', null, owner), failed.length > 0 && h('span', { class: 'note failed' }, t('failed on {}', failed.join(', ')))]),
       cell('verdict', t('Protection'), [protectionBadge(group)]),
@@ -108,7 +114,7 @@ function title({ hierarchy, members, matches, isUnfolded }) {
     'div',
     { class: 'cell' },
     h('h3', null, h('button', { type: 'button', class: 'folds', 'aria-expanded': isUnfolded, onClick: fold }, hierarchy.name)),
-    details(neighbours.length > 0 && neighbours.length <= MOST_NEIGHBOURS && t('together with {}', neighbours.join(', ')), count(matches.length, members.length)),
+    details(hierarchy.members.includes(hierarchy.name) && neighbours.length > 0 && neighbours.length <= MOST_NEIGHBOURS && t('together with {}', neighbours.join(', ')), count(matches.length, members.length)),
   );
 }
 
@@ -237,7 +243,7 @@ function stateOf(code, mayHaveEnded) {
  * @returns {{tone: Tone, word: string}}
  */
 function labelOf(condition, mayHaveEnded) {
-  if (mayHaveEnded && ['healthy', 'warning', 'partial'].includes(condition)) {
+  if (mayHaveEnded && ['healthy', 'warning', 'partial', 'inPart'].includes(condition)) {
     return { tone: 'plain', word: t('was in service') };
   }
   switch (condition) {
@@ -249,6 +255,8 @@ function labelOf(condition, mayHaveEnded) {
       return { tone: 'warning', word: t('no answer') };
     case 'down':
       return { tone: 'bad', word: t('out of service') };
+    case 'inPart':
+      return { tone: 'warning', word: t('runs in part') };
     case 'warning':
       return { tone: 'warning', word: t('with a warning') };
     case 'stopped':

@@ -34,7 +34,7 @@ export function serviceActions(group) {
   if (permission === 'READ') {
     return { main: undefined, more: [] };
   }
-  const scope = members.length > 1 ? 'hierarchy' : 'resource';
+  const scope = members.length > 1 || members[0].tag !== name ? 'hierarchy' : 'resource';
   const isAsking = overview.asking.includes(name);
   const isWanted = hierarchy.wanted === 'IN_SERVICE';
   const starts = canStart(group) && members.some((each) => each.goal !== 'IN_SERVICE');

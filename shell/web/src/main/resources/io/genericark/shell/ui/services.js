@@ -6,7 +6,7 @@ export const FEW = 8;
 const MOST_TROUBLED = 3;
 
 /** @type {Condition[]} */
-const WORST_FIRST = ['failed', 'unknown', 'silent', 'down', 'warning', 'stopped', 'partial', 'maintenance', 'healthy'];
+const WORST_FIRST = ['failed', 'unknown', 'silent', 'down', 'inPart', 'warning', 'stopped', 'partial', 'maintenance', 'healthy'];
 const TROUBLED_STATES = ['OSF', 'ILLSTATE', 'ISU'];
 
 /**
@@ -62,14 +62,16 @@ export function isSilent(status, node) {
 function conditionOf(status, hierarchy, members, subjects) {
   const states = new Set(members.map((each) => each.state));
   const runs = states.has('ISP') || states.has('ISU');
+  const inPart = hierarchy.partsDown.length > 0;
   const holds = {
-    failed: states.has('OSF'),
+    failed: states.has('OSF') && !inPart,
     unknown: states.has('ILLSTATE'),
     silent: isSilent(status, hierarchy.owner),
-    down: hierarchy.wanted === 'IN_SERVICE' && !hierarchy.inService,
+    down: hierarchy.wanted === 'IN_SERVICE' && !hierarchy.inService && !inPart,
+    inPart,
     warning: runs && members.some((each) => subjects.has(each.tag)),
     stopped: !runs,
-    partial: states.has('OSU'),
+    partial: !hierarchy.serving,
     maintenance: members.some((each) => each.monitoring === 'MAINTENANCE'),
     healthy: true,
   };

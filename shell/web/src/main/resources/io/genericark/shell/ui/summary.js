@@ -55,17 +55,17 @@ function health(status) {
 }
 
 /**
- * The services whose top resource is not wanted, with what still runs of each.
+ * The services that are not wanted, or whose resource of the same name is not, with what still runs of each.
  * @param {Status} status
  */
 function stoppedServices(status) {
   const resources = new Map(status.resources.map((each) => [each.tag, each]));
   return status.hierarchies
-    .filter((each) => !each.serving && resources.get(each.name)?.goal !== 'IN_SERVICE')
+    .filter((each) => !each.serving && (resources.get(each.name)?.goal ?? each.wanted) !== 'IN_SERVICE')
     .map(({ name, owner, members }) => ({
       name,
       owner,
-      stopped: resources.get(name)?.stopped,
+      stopped: [name, ...members].map((tag) => resources.get(tag)?.stopped).find(Boolean),
       running: members.filter((tag) => ['ISP', 'ISU'].includes(resources.get(tag)?.state ?? '')),
     }));
 }
@@ -134,11 +134,14 @@ function serving(status) {
  * @param {Status} status
  * @param {HierarchyRow} service
  */
-function server(status, { name, owner, serving: isServed }) {
-  if (!isServed) {
+function server(status, { name, owner, serving: isServed, partsDown }) {
+  if (!isServed && partsDown.length === 0) {
     return t('{} is not in service', name);
   }
-  return isSilent(status, owner) ? t('{} was served by {}', name, owner) : t('{} is served by {}', name, owner);
+  if (isSilent(status, owner)) {
+    return t('{} was served by {}', name, owner);
+  }
+  return isServed ? t('{} is served by {}', name, owner) : t('{} runs in part on {}', name, owner);
 }
 
 /**

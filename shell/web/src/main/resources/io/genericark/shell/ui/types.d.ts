@@ -21,6 +21,7 @@ interface NodeRow {
 }
 
 interface HierarchyRow {
+  /** The tag of any member, or a name that no resource has. */
   name: string;
   members: string[];
   owner: string;
@@ -28,6 +29,8 @@ interface HierarchyRow {
   inService: boolean;
   serving: boolean;
   failedOn: Record<string, string>;
+  /** The wanted resources that it runs without. */
+  partsDown: string[];
 }
 
 interface ResourceRow {
@@ -84,8 +87,11 @@ interface Status {
   store: string;
 }
 
-/** Of a whole service. One that is down should run, and one that is stopped should not. The node of a silent one does not answer. */
-type Condition = 'failed' | 'unknown' | 'silent' | 'down' | 'warning' | 'stopped' | 'partial' | 'maintenance' | 'healthy';
+/**
+ * Of a whole service. One that is down should run, and one that is stopped should not. The node of a silent one does not answer.
+ * One runs in part if a part has failed, and is partial if only what is below its stopped application runs.
+ */
+type Condition = 'failed' | 'unknown' | 'silent' | 'down' | 'inPart' | 'warning' | 'stopped' | 'partial' | 'maintenance' | 'healthy';
 
 interface Service {
   hierarchy: HierarchyRow;

@@ -171,8 +171,8 @@ record ChangeLines(ClusterSnapshot snapshot) {
                 .flatMap(member -> member.priorities().keySet().stream())
                 .distinct()
                 .filter(node -> !wanted.containsKey(node))
-                .forEach(node ->
-                        lines.add(Line.of("resource unextend", tag, node).flag("--hierarchy")));
+                .forEach(node -> lines.add(
+                        Line.of("resource unextend", hierarchy(tag).top(), node).flag("--hierarchy")));
         return lines;
     }
 

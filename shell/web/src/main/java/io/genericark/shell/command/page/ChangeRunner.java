@@ -106,7 +106,7 @@ public record ChangeRunner(Ark ark, Commands.Asker asker) {
 
     private static List<String> definitions(ClusterSnapshot snapshot, Change change) {
         var resources = snapshot.state().resources();
-        return change instanceof Change.OfResource of && resources.containsKey(of.tag())
+        return change instanceof Change.OfResource of && snapshot.state().knows(of.tag())
                 ? Hierarchies.of(snapshot.state(), of.tag()).members().stream()
                         .map(tag -> String.valueOf(resources.get(tag)))
                         .toList()

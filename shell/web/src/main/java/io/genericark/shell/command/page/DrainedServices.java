@@ -5,6 +5,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.SetMode;
+import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.Drain;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
@@ -28,8 +29,9 @@ record DrainedServices(NodeAccess access, ClusterSnapshot before, NodeId node) {
         var end = Time.SYSTEM.nowMillis() + LONGEST_MILLIS;
         while (true) {
             var now = access.bareSnapshot();
-            var progress = Progress.all(
-                    tags.stream().map(tag -> Progress.toService(now, tag, null)).toList());
+            var progress = Progress.all(tags.stream()
+                    .map(tag -> Progress.toWholeService(now, tag, null))
+                    .toList());
             switch (progress) {
                 case Progress.Done(Message text) -> {
                     return text;
@@ -48,7 +50,7 @@ record DrainedServices(NodeAccess access, ClusterSnapshot before, NodeId node) {
         return Hierarchies.all(state).stream()
                 .filter(service -> node.equals(state.placementOf(service.key()).owner()))
                 .filter(service -> after.placementOf(service.key()).owner() != null)
-                .flatMap(service -> Hierarchies.wantedRoots(state, service).stream())
+                .map(Hierarchy::name)
                 .toList();
     }
 

@@ -106,7 +106,7 @@ record ShownSteps(Change change, ClusterState before, ClusterState after) {
         var texts = new ArrayList<Message>();
         added.distinct().forEach(node -> texts.add(Message.of("{} is extended to {}", tag, node)));
         removed.distinct().forEach(node -> texts.add(Message.of("{} can no longer run on {}", tag, node)));
-        var order = order(after, tag);
+        var order = order(after, Hierarchies.of(after, tag).top());
         if (order.size() > 1 || texts.isEmpty()) {
             texts.add(Message.of("{} prefers its nodes in this order: {}", tag, Names.of(order)));
         }
