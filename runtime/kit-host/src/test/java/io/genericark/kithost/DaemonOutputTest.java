@@ -269,6 +269,29 @@ class DaemonOutputTest {
                         "\\A\\S+ ark: \\d+ lines are missing here, because they could not be written: Not a directory\n");
     }
 
+    /** Opening a named pipe without a reader blocks, as any call to a disk that hangs does. */
+    @Test
+    void aDiskThatHangsBlocksNoDaemonAndGetsItsLatestLinesAfterwards() throws Exception {
+        long tooMuch = OutputFiles.FILES * output().fileBytes() + (1 << 20);
+        daemon(
+                "spawn",
+                untilGo() + "yes $(printf %0999d 0) | head -c " + tooMuch + "; echo; echo last; touch " + tag
+                        + ".printed; exec sleep 600");
+        succeed(RESTORE);
+        Path file = Files.createDirectories(output().directory()).resolve("1.log");
+        assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor())
+                .isZero();
+
+        go();
+
+        await().atMost(MINUTE).until(() -> Files.exists(directory.resolve(tag + ".printed")));
+        try (var pipe = Files.newInputStream(Files.move(file, directory.resolve(tag + ".pipe")))) {
+            assertThat(pipe.readAllBytes()).isNotEmpty();
+        }
+        awaitPrinted("last");
+        succeed(REMOVE);
+    }
+
     @Test
     void theOutputOfADaemonThatAnEarlierVersionHasStartedIsCopiedAtEachCheck() throws IOException {
         daemon("executable", "exec sleep 600");

@@ -6,14 +6,16 @@ use strict;
 
 # Source: asm/unistd_64.h and asm-generic/unistd.h of the kernel.
 my %CALL;
-@CALL{qw(prctl clock_gettime rt_sigprocmask signalfd4 waitid)} =
-  $ARGV[1] eq 'amd64' ? (157, 228, 14, 289, 247) : (167, 113, 135, 74, 95);
+@CALL{qw(prctl clock_gettime rt_sigprocmask signalfd4 waitid clone)} =
+  $ARGV[1] eq 'amd64' ? (157, 228, 14, 289, 247, 56) : (167, 113, 135, 74, 95, 220);
 my ($SET_NAME, $SET_CHILD_SUBREAPER, $SIGCHLD) = (15, 36, 17);
-my ($WNOHANG, $WEXITED, $WNOWAIT) = (1, 4, 0x1000000);
-my ($LONGEST_LINE, $PIPE_BYTES, $ENDS_BYTES) = (16_384, 1_048_576, 65_536);
+my ($WNOHANG, $WEXITED, $WNOWAIT, $WALL) = (1, 4, 0x1000000, 0x40000000);
+my ($AF_UNIX, $SOCK_STREAM, $MSG_DONTWAIT) = (1, 1, 0x40);
+my ($LONGEST_LINE, $PIPE_BYTES, $ENDS_BYTES, $BATCH_BYTES) = (16_384, 1_048_576, 65_536, 65_536);
 
 my (%order, %secrets, $secret, $longest_secret, @streams, $child, $file, $lost, $why_lost);
-my $unread = q{};
+my ($scribe, $scribe_pid, @batches, $queued, $dropped, $asked, $confirmed);
+my ($unread, $unsent) = (q{}, q{});
 
 my $name = $ARGV[0];
 syscall $CALL{prctl}, $SET_NAME, $name, 0, 0, 0;
@@ -113,17 +115,31 @@ sub keep {
     open my $exits, '<&=', syscall $CALL{signalfd4}, -1, $signals, 8, 0 or die "signalfd: $!\n";
     my $has_children = reap();
     while ($has_children || (@streams && !($child && $is_reaper))) {
-        my %ready = map { $_ => 1 } readable(undef, $orders, $exits, $inlet ? \*STDERR : (), map { $_->{reader} } @streams);
+        my %ready = map { $_ => 1 } serve(undef, $orders, $exits, $inlet ? \*STDERR : ());
         undef $inlet  if $ready{ \*STDERR };
         read_orders() if $ready{$orders};
-        drain();
         if ($ready{$exits}) {
             sysread $exits, my $signal, 1024;
             $has_children = reap();
         }
     }
-    write_lines(masked($_->{rest}) . "\n") for grep { length $_->{rest} } @streams;
+    queue_lines(masked($_->{rest}) . "\n") for grep { length $_->{rest} } @streams;
+    @streams = ();
+    serve(undef) while $scribe && (@batches || length $unsent);
+    shutdown $scribe, 1 and waitpid $scribe_pid, $WALL if $scribe;
     return;
+}
+
+# Waits once, and passes output on. Returns which of the other handles can be read.
+sub serve {
+    my ($timeout, @others) = @_;
+    my ($input,   $room)   = (q{}, q{});
+    vec($input, fileno $_,      1) = 1 for @others, $scribe || (), map { $_->{reader} } @streams;
+    vec($room,  fileno $scribe, 1) = 1 if $scribe && (@batches || length $unsent);
+    return if select($input, $room, undef, $timeout) <= 0;
+    drain();
+    forward();
+    return grep { vec $input, fileno $_, 1 } @others;
 }
 
 # One read takes all that a pipe holds, so a process that never pauses cannot keep this from returning.
@@ -135,7 +151,7 @@ sub drain {
             take($stream, $bytes) if !($stream->{copy} && $order{answers});
         }
         else {
-            write_lines(masked($stream->{rest}) . "\n") if length $stream->{rest};
+            queue_lines(masked($stream->{rest}) . "\n") if length $stream->{rest};
             @streams = grep { $_ != $stream } @streams;
         }
     }
@@ -155,7 +171,7 @@ sub take {
         }
         $lines .= masked(substr $stream->{rest}, 0, $end, q{}) . "\n";
     }
-    write_lines($lines) if length $lines;
+    queue_lines($lines) if length $lines;
     return;
 }
 
@@ -165,13 +181,87 @@ sub masked {
     return $text;
 }
 
+sub queue_lines {
+    my ($lines) = @_;
+    return queue('lines', now(), $lines);
+}
+
+# Only a second process, the scribe, writes to the disk, so a disk that hangs blocks no daemon. Meanwhile this one holds as much as the
+# files would, and drops the oldest lines.
+sub queue {
+    my @fields = @_;
+    my $entry  = pack 'N/a*', pack '(N/a*)*', @fields;
+    push @batches, { entries => q{} } if !@batches || length $batches[-1]{entries} > $BATCH_BYTES;
+    $batches[-1]{entries} .= $entry;
+    $batches[-1]{lines} += $fields[2] =~ tr/\n// if $fields[0] eq 'lines';
+    $queued += length $entry;
+    $dropped += next_batch()->{lines} while @batches > 1 && $queued > $order{files}[0] * $order{'file-bytes'}[0];
+    return forward();
+}
+
+sub next_batch {
+    $queued -= length $batches[0]{entries};
+    return shift @batches;
+}
+
+# Never waits. A scribe that was killed, or could not be started, is started with the next lines.
+sub forward {
+    if ($scribe && readable(0, $scribe)) {
+        if (sysread $scribe, my $numbers, 4096) {
+            $confirmed = unpack 'N', substr $numbers, -4;
+        }
+        else {
+            waitpid $scribe_pid, $WALL;
+            ($scribe, $unsent, $confirmed) = (undef, q{}, $asked);
+        }
+    }
+    start_scribe() if !$scribe && @batches;
+    while ($scribe && (@batches || length $unsent)) {
+        if (!length $unsent) {
+            $unsent  = ($dropped ? pack 'N/a*', pack '(N/a*)*', 'dropped', $dropped : q{}) . next_batch()->{entries};
+            $dropped = 0;
+        }
+        my $sent = send $scribe, $unsent, $MSG_DONTWAIT or return;
+        substr $unsent, 0, $sent, q{};
+    }
+    return;
+}
+
+# Unlike a child of fork, one that sends no signal at its end is hidden from waitid, which is to see only the daemon; see clone(2).
+sub start_scribe {
+    socketpair my $ours, my $its, $AF_UNIX, $SOCK_STREAM, 0 or return;
+    $scribe_pid = syscall $CALL{clone}, 0, 0, 0, 0, 0;
+    if ($scribe_pid) {
+        $scribe = $ours if $scribe_pid > 0;
+        return;
+    }
+    close $_ for $ours, $orders, $keeps_orders_open, $inlet || (), map { ($_->{reader}, $_->{copy} || ()) } @streams;
+    open STDERR, '>', '/dev/null' or exit;    # Perl would never close a file that took its place
+    while (read $its, my $size, 4) {
+        read($its, my $entry, unpack 'N', $size) == unpack 'N', $size or last;
+        my ($kind, @fields) = unpack '(N/a*)*', $entry;
+        write_lines(@fields) if $kind eq 'lines';
+        note_end(@fields)    if $kind eq 'end';
+        syswrite $its, pack 'N', @fields if $kind eq 'confirm';
+        ($lost, $why_lost) = ($lost + $fields[0], 'the disk was too slow') if $kind eq 'dropped';
+    }
+    exit;
+}
+
+# Gives the scribe two or three seconds to write what it has been given, unless it is still behind from the last time.
+sub await_scribe {
+    my $deadline = $confirmed == $asked ? time + 2 : 0;
+    queue('confirm', ++$asked);
+    serve(0.1) while $scribe && $confirmed != $asked && abs($deadline - time - 1) <= 1;    # the clock may be set back
+    return;
+}
+
 # A disk that is full takes all of these lines or none, and the next line that it takes says how many are missing.
 sub write_lines {
-    my ($lines) = @_;
+    my ($time, $lines) = @_;
     my $count = $lines =~ tr/\n//;
     $lines =~ s/^([^\n]{$LONGEST_LINE}[^\n]+)/join "\n", unpack "(a$LONGEST_LINE)*", $1/gme;
     $lines = "ark: $lost lines are missing here, because they could not be written: $why_lost\n$lines" if $lost;
-    my $time = now();
     $lines =~ s/^/$time /gm;
     if (open my $out, '>>', current_file()) {
         my $size    = -s $out;
@@ -220,23 +310,30 @@ sub reap {
         drain();
         if ($pid == $child && delete $order{awaited}) {
             delete $_->{copy} for @streams;
+            await_scribe();
             waitpid $pid, 0;
             report('exited', $how eq 'exited' ? $status : 128 + $status);
         }
         else {
-            note_end($pid, $how, $status);
+            queue('end', "$pid $how $status " . name_of($pid));
+            await_scribe();
             waitpid $pid, 0;
         }
     }
     return 0;
 }
 
+sub name_of {
+    my ($pid) = @_;
+    open my $comm, '<', "/proc/$pid/comm" or return q{?};
+    sysread $comm, my $program, 64;
+    return $program =~ s/\n\z//r =~ tr/ -~/?/cr;
+}
+
 # If this fails, as on a full disk, the report of the crash only lacks its cause.
 sub note_end {
-    my ($pid, $how, $status) = @_;
+    my ($line) = @_;
     my $ends = $order{ends}[0];
-    open my $comm, '<', "/proc/$pid/comm" or return;
-    sysread $comm, my $program, 64;
     open my $out, -s $ends > $ENDS_BYTES ? '>' : '>>', $ends or return;
-    return syswrite $out, "$pid $how $status " . ($program =~ s/\n\z//r =~ tr/ -~/?/cr) . "\n";
+    return syswrite $out, "$line\n";
 }
