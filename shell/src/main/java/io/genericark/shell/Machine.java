@@ -3,6 +3,7 @@ package io.genericark.shell;
 import io.genericark.core.Message;
 import io.genericark.messages.Language;
 import io.genericark.process.Platform;
+import io.genericark.shell.interactive.AnswerReader;
 import io.genericark.shell.render.Branches;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint;
@@ -16,6 +17,7 @@ import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -47,7 +49,7 @@ final class Machine {
             return new Console(out, err, () -> page, Console.Person.NOBODY, Time.SYSTEM);
         }
         var branches = Branches.of(terminal().map(java.io.Console::charset).orElse(StandardCharsets.US_ASCII));
-        return new Console(out, err, () -> page(branches), Machine::ask, Time.SYSTEM);
+        return new Console(out, err, () -> page(branches), new AtTerminal(), Time.SYSTEM);
     }
 
     /** The exit code of a command that returned this one: 1 if its output could not be written. */
@@ -74,6 +76,25 @@ final class Machine {
     private static Paint forcedPaint() {
         var forced = System.getenv().getOrDefault("CLICOLOR_FORCE", "0");
         return forced.equals("0") || forced.isEmpty() ? Paint.NONE : paint();
+    }
+
+    /** Only a question with choices is worth the time that a line editor takes to start. */
+    private record AtTerminal() implements Console.Person {
+        @Override
+        public Optional<String> ask(String question) {
+            return Machine.ask(question);
+        }
+
+        @Override
+        public Optional<String> ask(String question, List<String> choices) {
+            try {
+                return choices.isEmpty() || "dumb".equals(System.getenv("TERM"))
+                        ? ask(question)
+                        : AnswerReader.askOnTerminal(question, choices);
+            } catch (IOException e) {
+                throw Exit.FAILED.failure("cannot read from the terminal: {}", e);
+            }
+        }
     }
 
     private static Optional<String> ask(String question) {

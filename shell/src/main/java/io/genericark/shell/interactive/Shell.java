@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
@@ -44,7 +43,6 @@ public final class Shell {
     private static final String GREETING = "Tab completes, 'help' lists the commands, 'exit' leaves.";
 
     private final Terminal terminal;
-    private final LineReader asker;
     private final LineRunner runner;
     private final Prompt prompt;
     private final Console console;
@@ -58,7 +56,11 @@ public final class Shell {
         this.history = history;
         language = Language.of(environment);
         console = new Console(
-                terminal.writer(), terminal.writer(), () -> page(terminal, environment), this::ask, Time.SYSTEM);
+                terminal.writer(),
+                terminal.writer(),
+                () -> page(terminal, environment),
+                new AnswerReader(terminal),
+                Time.SYSTEM);
         runner = new LineRunner(console, environment, this::pageThrough);
         var reader = LineReaderBuilder.builder()
                 .appName("ark")
@@ -72,12 +74,6 @@ public final class Shell {
                 .build();
         history.attach(reader);
         prompt = new Prompt(console.in(language), environment, reader);
-        // answers are not commands: no completion, no history
-        asker = LineReaderBuilder.builder()
-                .appName("ark")
-                .terminal(terminal)
-                .variable(LineReader.DISABLE_HISTORY, true)
-                .build();
     }
 
     /** The shell of this process. */
@@ -108,7 +104,7 @@ public final class Shell {
         }
     }
 
-    private static boolean isDumb(Terminal terminal) {
+    static boolean isDumb(Terminal terminal) {
         return terminal.getType().startsWith(Terminal.TYPE_DUMB);
     }
 
@@ -201,15 +197,6 @@ public final class Shell {
         if (isDumb(terminal)) {
             terminal.writer().println();
             terminal.writer().flush();
-        }
-    }
-
-    private Optional<String> ask(String question) {
-        try {
-            return Optional.of(asker.readLine(question));
-        } catch (UserInterruptException | EndOfFileException no) {
-            endLineOfDumb();
-            return Optional.empty();
         }
     }
 

@@ -4,6 +4,7 @@ import io.genericark.messages.Language;
 import io.genericark.shell.render.Page;
 import io.genericark.text.Printable;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -31,6 +32,11 @@ public record Console(
 
         /** The answer; empty without a terminal, and after Ctrl-C or Ctrl-D. */
         Optional<String> ask(String question);
+
+        /** The same, where Tab completes these words, if the terminal can do that. */
+        default Optional<String> ask(String question, List<String> choices) {
+            return ask(question);
+        }
 
         static Person answering(UnaryOperator<String> answer) {
             return question -> Optional.of(answer.apply(question));

@@ -72,6 +72,19 @@ class ShellTest {
     }
 
     @Test
+    void completesTheAnswersOfResourceCreate() throws IOException {
+        try (var shell = shell(Kind.FULL)) {
+            shell.types("resource create second", ENTER).sees("Kit: ");
+            shell.types("we", TAB, ENTER).sees("port: ");
+            shell.types("80", ENTER).sees("greeting [hello]: ");
+            shell.types("he", TAB, ENTER).sees("second needs (Enter: nothing): ");
+            shell.types("w", TAB, ENTER).sees("Nodes [");
+            shell.types("n", TAB, "a", TAB, ENTER).sees("Start second now?");
+            shell.types("n", ENTER).sees("resource depend second web");
+        }
+    }
+
+    @Test
     void aTerminalWithoutASizeShowsWhatIsTypedAndTheListOfTab() throws IOException {
         try (var shell = new Keyboard(
                 Kind.FULL, socket(), CommandHistory.inMemory(), terminal -> terminal.setSize(new Size(0, 0)))) {

@@ -63,6 +63,15 @@ public sealed interface FromHost {
             this(kits, refused, families, unloaded, List.of(), List.of());
         }
 
+        /** The names of its loaded kits that the other kit-host neither has nor could load. */
+        public List<String> kitsUnknownTo(Ready other) {
+            var known = other.kits.stream().map(kit -> kit.descriptor().name()).toList();
+            return kits.stream()
+                    .map(kit -> kit.descriptor().name())
+                    .filter(name -> !known.contains(name) && !other.isUnloaded(name))
+                    .toList();
+        }
+
         /** Whether the kit exists, and is yet to be loaded. */
         public boolean isUnloaded(String name) {
             return unloaded.stream().anyMatch(kit -> kit.name().equals(name));

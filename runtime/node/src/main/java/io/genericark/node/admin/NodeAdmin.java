@@ -56,6 +56,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Answers administrators' requests. Blocks the connection's own thread, never the node's. */
 final class NodeAdmin implements AdminService {
@@ -392,8 +393,13 @@ final class NodeAdmin implements AdminService {
     }
 
     private List<AdminReply.KitWarning> warnings() {
-        return kitHosts.kits().warnings().stream()
-                .map(w -> new AdminReply.KitWarning(w.file(), w.text()))
+        return Stream.concat(
+                        kitHosts.kits().warnings().stream().map(w -> new AdminReply.KitWarning(w.file(), w.text())),
+                        kitHosts.awaitedKits().stream()
+                                .map(
+                                        name -> new AdminReply.KitWarning(
+                                                name,
+                                                "is installed, and takes effect when the running actions of this node have ended. Next: ark status, and then try again")))
                 .toList();
     }
 

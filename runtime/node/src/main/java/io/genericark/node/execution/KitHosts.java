@@ -338,6 +338,12 @@ public final class KitHosts implements FencingAttempts.Host {
         return lastKits;
     }
 
+    /** The names of the kits that only the standby has, which waits for an action to end. */
+    public synchronized List<String> awaitedKits() {
+        var next = standby == null ? null : standby.kits();
+        return next == null ? List.of() : next.kitsUnknownTo(lastKits);
+    }
+
     /** The state in words, for the operator. */
     public synchronized String state() {
         var isStandbyReady = standby != null && standby.kits() != null;

@@ -4,6 +4,8 @@ import io.genericark.core.Message;
 import io.genericark.shell.render.Paint.Tone;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -23,8 +25,14 @@ public record Dialogue(Ark ark) {
      * @param reader throws a {@link CommandFailure} or an {@link IllegalArgumentException} that says what is wrong
      */
     public <T> T ask(Message question, String byDefault, Function<String, T> reader) {
+        return ask(question, byDefault, List.of(), reader);
+    }
+
+    /** The same, where Tab completes the choices. */
+    public <T> T ask(Message question, String byDefault, Collection<?> choices, Function<String, T> reader) {
+        var words = choices.stream().map(String::valueOf).toList();
         while (true) {
-            var answer = line(ark.translate(question) + (byDefault.isEmpty() ? ": " : " [" + byDefault + "]: "));
+            var answer = line(ark.translate(question) + (byDefault.isEmpty() ? ": " : " [" + byDefault + "]: "), words);
             try {
                 return reader.apply(answer.isEmpty() ? byDefault : answer);
             } catch (CommandFailure e) {
@@ -50,7 +58,7 @@ public record Dialogue(Ark ark) {
 
     private Optional<Boolean> choice(String prompt) {
         while (true) {
-            switch (line(prompt).toLowerCase(Locale.ROOT)) {
+            switch (line(prompt, List.of()).toLowerCase(Locale.ROOT)) {
                 case "" -> {
                     return Optional.empty();
                 }
@@ -65,10 +73,10 @@ public record Dialogue(Ark ark) {
         }
     }
 
-    private String line(String prompt) {
+    private String line(String prompt, List<String> choices) {
         return ark.console()
                 .person()
-                .ask(prompt)
+                .ask(prompt, choices)
                 .orElseThrow(() -> Exit.INTERRUPTED.failure("nothing was done"))
                 .strip();
     }

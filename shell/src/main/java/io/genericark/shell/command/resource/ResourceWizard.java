@@ -92,6 +92,7 @@ final class ResourceWizard {
             Optional<Kit> found = dialogue.ask(
                     question,
                     "",
+                    kits.names(),
                     name -> name.isEmpty() || name.equals("?")
                             ? Optional.empty()
                             : Optional.of(KitCheck.find(ark.node().kitsToUse(name), name)));
@@ -164,7 +165,10 @@ final class ResourceWizard {
         // an agent may not use the default that it documents, so that value counts if it is typed
         var byDefault = parameter.advisory() ? "" : parameter.defaultText();
         var value = dialogue.ask(
-                Message.of("{}", name), byDefault, text -> parameter.advisory() ? text : checked(kit, parameter, text));
+                Message.of("{}", name),
+                byDefault,
+                parameter.choices(),
+                text -> parameter.advisory() ? text : checked(kit, parameter, text));
         if (!value.equals(byDefault)) {
             given.put(name, value);
         }
@@ -194,8 +198,8 @@ final class ResourceWizard {
                 tag,
                 known.isEmpty() ? "" : Message.of(" The resources: {}", Names.of(known))));
         while (true) {
-            var needs =
-                    dialogue.ask(Message.of("{} needs (Enter: nothing)", tag), "", text -> children(tag, kit, text));
+            var needs = dialogue.ask(
+                    Message.of("{} needs (Enter: nothing)", tag), "", known, text -> children(tag, kit, text));
             var missing = needs.stream().filter(child -> !exists(child)).toList();
             if (missing.isEmpty() || dialogue.agrees(Message.of("Create {}, too?", Names.of(missing)))) {
                 for (var child : missing) {
@@ -237,7 +241,7 @@ final class ResourceWizard {
             return voters();
         }
         dialogue.explain(Message.of("Where may it run? The first node is preferred."));
-        return dialogue.ask(Message.of("Nodes"), Names.of(voters()), text -> {
+        return dialogue.ask(Message.of("Nodes"), Names.of(voters()), voters(), text -> {
             var nodes = words(text).stream()
                     .map(word -> Lookup.node(snapshot, new NodeId(word)).id())
                     .toList();
