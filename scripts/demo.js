@@ -9,7 +9,7 @@ export const kit = {
   parameters: {
     port: { type: 'integer', default: 8080, min: 1, max: 65535, help: 'TCP port' },
     address: { type: 'text', default: '127.0.0.1', help: 'address to listen on' },
-    'run-dir': { type: 'text', default: '/tmp/ark-demo', help: 'has no effect; ark logs shows the output' },
+    'run-dir': { type: 'text', default: '/tmp/ark-demo', help: 'has no effect, because ark keeps the output' },
   },
 };
 

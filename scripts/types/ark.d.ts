@@ -14,8 +14,8 @@ declare namespace ark {
     needs?: Need[];
     /** What it runs: processes that ark supervises, something that another program keeps, or nothing on the node. */
     type?: 'daemon' | 'managed' | 'external';
-    /** The signal that asks a daemon to stop; TERM by default. */
-    stopSignal?: 'TERM' | 'INT' | 'QUIT' | 'HUP' | 'USR1' | 'USR2' | 'WINCH' | 'KILL';
+    /** The signal that asks a daemon to stop; TERM by default. %{NAME} stands for a parameter whose `values` are signals. */
+    stopSignal?: 'TERM' | 'INT' | 'QUIT' | 'HUP' | 'USR1' | 'USR2' | 'WINCH' | 'KILL' | `%{${string}}`;
     /** The user as whom the programs of a daemon run, with that user's groups and home directory. */
     user?: string;
     /** Where the programs of a daemon run. In this key, in `user` and in the next six, %{NAME} stands for a parameter. */
@@ -65,7 +65,7 @@ declare namespace ark {
 
   interface Parameter {
     /** 'text' when left out. */
-    type?: 'text' | 'integer' | 'flag' | 'duration' | 'list';
+    type?: 'text' | 'string' | 'integer' | 'flag' | 'boolean' | 'duration' | 'list';
     default?: string | number | boolean | string[];
     min?: number | string;
     max?: number | string;
@@ -193,6 +193,13 @@ declare namespace ark {
     command: string;
   }
 
+  interface TcpOptions {
+    /** Returns all that comes before this text, in place of the first line. */
+    until?: string;
+    /** 5000 when left out. */
+    timeout?: Time;
+  }
+
   interface HttpOptions {
     /** 'GET' when left out. */
     method?: string;
@@ -281,7 +288,11 @@ declare namespace ark {
     removeFile(path: string): boolean;
     exists(path: string): boolean;
     listDir(path: string): string[] | null;
+    /** The milliseconds since the file was last changed; Infinity if it is missing. */
+    fileAge(path: string): number;
     tcpConnect(address: string, port: number, timeout?: Time): boolean;
+    /** Sends a line on a new connection, and returns the first line of the answer. An empty line only reads a greeting. */
+    tcpRequest(address: string, port: number, line: string, options?: TcpOptions): string;
     http(url: string, options?: HttpOptions): HttpAnswer;
     dns(name: string, options?: DnsOptions): string[];
     sleep(time: Time): void;

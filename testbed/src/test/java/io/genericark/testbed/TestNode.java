@@ -99,8 +99,8 @@ final class TestNode {
         Files.createDirectories(home.resolve("scripts"));
         Files.createDirectories(home.resolve("plugins"));
         var python = System.getProperty("ark.python", id.equals(TestCluster.B) ? "system" : "auto");
-        var pythonUnlessShared = "ark.kits.python = " + python + "\n";
-        Files.writeString(home.resolve("node.conf"), pythonUnlessShared + shared + """
+        var unlessShared = "ark.kits { python = " + python + ", secrets-dir = secrets }\n";
+        Files.writeString(home.resolve("node.conf"), unlessShared + shared + """
                 ark.node { name = %s, state-dir = state, run-dir = run }
                 ark.guard.log-file = guard.log
                 ark.plugins-dir = plugins

@@ -1,6 +1,6 @@
 package io.genericark.kithost;
 
-import io.genericark.kitclient.plugins.PythonImports;
+import io.genericark.kitclient.plugins.ShippedImports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ public final class SampleKits {
         try (var entries = Files.newDirectoryStream(DIRECTORY, kit + "{,.*}")) {
             for (Path entry : entries) {
                 Files.createSymbolicLink(scripts.resolve(DIRECTORY.relativize(entry)), entry);
-                for (Path helper : PythonImports.of(entry)) {
+                for (Path helper : ShippedImports.of(entry)) {
                     Path copy = scripts.resolve(DIRECTORY.relativize(helper));
                     Files.createDirectories(copy.resolveSibling(""));
                     Files.copy(helper, copy);

@@ -26,11 +26,15 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -67,6 +71,13 @@ class ScriptCallsTest {
         scripts.file("trusted.js", "export const kit = { needs: ['exec', 'files', 'processes', 'secrets'], " + body);
         scripts.file("modest.js", "export const kit = { needs: ['files'], " + body);
         scripts.file("greedy.js", "export const kit = { needs: ['everything'], " + body);
+        scripts.file("snake.py", """
+                kit = {'python': 'system', 'parameters': {'port': {'type': 'int'}, 'file': {'type': 'string'}}}
+                def restore(ctx): pass
+                def remove(ctx): pass
+                def quick_check(ctx):
+                    return ctx.file_age(ctx.param('file')) > 1e99 and ctx.tcp_request('127.0.0.1', ctx.param('port'), 'x', until='.', timeout='200ms') == ''
+                """);
         secret("pg-replication", SECRET + "\n", "rw-------");
         secret("open", "x", "rw-r-----");
         host = new HostUnderTest(directory);
@@ -361,6 +372,81 @@ class ScriptCallsTest {
                     .isEqualTo("true");
         }
         assertThat(value("ctx.tcpConnect('127.0.0.1', 1)")).isEqualTo("false");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            'PING'                    | PING<CR><LF> | +PONG<CR><LF>more     | +PONG
+            'PING\\n'               | PING<LF>     | pong<LF>              | pong
+            ''                        |              | 220 ready<CR><LF>     | 220 ready
+            'ruok'                    | ruok<CR><LF> | imok                  | imok
+            'stats', { until: 'END' } | stats<CR><LF> | a<LF>b<LF>END<LF>    | a\\nb\\n
+            """, quoteCharacter = '"')
+    void aLineIsSentAndItsAnswerRead(String arguments, @Nullable String sent, String answer, String read)
+            throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            var received = new FutureTask<>(() -> {
+                try (var client = server.accept()) {
+                    client.getOutputStream()
+                            .write(answer.replace("<CR>", "\r")
+                                    .replace("<LF>", "\n")
+                                    .getBytes(StandardCharsets.UTF_8));
+                    client.shutdownOutput();
+                    return new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                }
+            });
+            Thread.ofVirtual().start(received);
+
+            assertThat(value("ctx.tcpRequest('127.0.0.1', %d, %s)".formatted(server.getLocalPort(), arguments)))
+                    .isEqualTo('"' + read + '"');
+            assertThat(received.get().replace("\r", "<CR>").replace("\n", "<LF>"))
+                    .isEqualTo(sent == null ? "" : sent);
+        }
+    }
+
+    @Test
+    void aCheckWhoseLineGetsNoAnswerIsUnansweredAndOneThatIsRefusedHasFailed() throws IOException {
+        Map<String, String> check;
+        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            String request = "return ctx.tcpRequest('127.0.0.1', " + silent.getLocalPort()
+                    + ", 'PING', { timeout: '%s' }) === 'PONG'";
+            check = Map.of("code", request.formatted("20s"));
+            assertThat(host.run(
+                                    "calls",
+                                    QUICK_CHECK,
+                                    "calls",
+                                    Map.of("code", request.formatted("200ms")),
+                                    1,
+                                    TIMEOUT_MILLIS)
+                            .outcome())
+                    .isEqualTo(Outcome.UNANSWERED);
+        }
+
+        var refused = host.run("calls", QUICK_CHECK, "calls", check, 1, TIMEOUT_MILLIS);
+
+        assertThat(refused.outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(refused.reason()).contains("connection refused");
+    }
+
+    @Test
+    void aFileHasAnAgeAndAMissingOneIsOlderThanAnyLimit() throws IOException {
+        Path file = Files.createFile(directory.resolve("heartbeat"));
+        Files.setLastModifiedTime(file, FileTime.from(Instant.now().minus(Duration.ofHours(3))));
+
+        assertThat(value("Math.round(ctx.fileAge('%s') / 3600000)".formatted(file)))
+                .isEqualTo("3");
+        assertThat(value("ctx.fileAge('%s.none') === Infinity".formatted(file))).isEqualTo("true");
+    }
+
+    @Test
+    void pythonTooTellsAnAgeAndSendsALineAndMayNameTypesAsItDoes() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            var parameters = Map.of("port", "" + silent.getLocalPort(), "file", directory + "/none");
+
+            var checked = host.run("snake", QUICK_CHECK, "snake", parameters, 1, TIMEOUT_MILLIS);
+
+            assertThat(checked.outcome()).as(checked.reason()).isEqualTo(Outcome.UNANSWERED);
+        }
     }
 
     @Test

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.authoring.KitTypes;
 import io.genericark.authoring.template.ApiRepository;
 import io.genericark.authoring.template.KitTemplate;
-import io.genericark.kitclient.plugins.PythonImports;
+import io.genericark.kitclient.plugins.ShippedImports;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.RefusedFile;
 import java.io.IOException;
@@ -115,7 +115,7 @@ class ScriptTypesTest {
         for (Path sample : samples("m?js")) {
             String text = Files.readString(sample);
             String name = String.valueOf(sample.getFileName()).replaceFirst("\\.js$", ".mjs");
-            Files.writeString(directory.resolve(name), typed(text));
+            Files.writeString(directory.resolve(name), typed(text).replace(".js';", ".mjs';"));
             if (text.contains("\nexport ")) {
                 Files.writeString(directory.resolve("check-" + name), """
                         import * as sample from './%s';
@@ -149,7 +149,7 @@ class ScriptTypesTest {
         copy("types/ark.pyi");
         List<String> mypy = List.of("env", "MYPYPATH=types", "mypy", "--check-untyped-defs", "--no-strict-optional");
         for (Path sample : samples("py")) {
-            for (Path helper : PythonImports.of(sample)) {
+            for (Path helper : ShippedImports.of(sample)) {
                 String name = SCRIPTS.relativize(helper).toString();
                 Files.deleteIfExists(directory.resolve(name));
                 copy(name);

@@ -162,10 +162,22 @@ class SurroundingsTest {
         assertThat(run).doesNotExist();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"100:9999999999", "100:infinity"})
+    void aLimitThatTheMachineRefusesBecomesTheNearestOne(String limit) throws IOException {
+        parameters.put("files", limit);
+        server("ulimit -Sn; [ $(ulimit -Hn) -gt 100 ] && echo higher");
+
+        succeed(RESTORE, tag);
+        succeed(REMOVE, tag);
+
+        assertThat(host.printedBy(tag)).startsWith("100", "higher");
+    }
+
     @Test
     void aFileOfTheUserCannotChooseTheProgramsThatRootRuns() throws IOException {
         Prerequisites.requireRoot();
-        for (var program : new String[] {"setsid", "setpriv", "prlimit"}) {
+        for (var program : new String[] {"setsid", "setpriv"}) {
             Files.writeString(home.resolve(program), "#!/bin/sh\ntouch " + home + "/taken\n");
             Files.setPosixFilePermissions(home.resolve(program), PosixFilePermissions.fromString("rwxr-xr-x"));
         }

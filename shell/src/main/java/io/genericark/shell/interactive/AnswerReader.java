@@ -13,6 +13,7 @@ import org.jline.reader.impl.DefaultParser;
 import org.jline.reader.impl.completer.StringsCompleter;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.Signals;
 
 /** Reads the answers to a command's questions with a line editor. An answer is no command, so it has no history and no quoting. Blocks. */
 public final class AnswerReader implements Console.Person {
@@ -24,6 +25,7 @@ public final class AnswerReader implements Console.Person {
 
     /** Asks one question outside of the interactive shell. The signals of this process keep their handlers. */
     public static Optional<String> askOnTerminal(String question, List<String> choices) throws IOException {
+        var before = Signals.register("INT", () -> {}); // JLine leaves the default handler behind
         try (var terminal = TerminalBuilder.builder()
                         .system(true)
                         .dumb(true)
@@ -31,6 +33,8 @@ public final class AnswerReader implements Console.Person {
                         .build();
                 var _ = new AssumedSize(terminal)) {
             return new AnswerReader(terminal).ask(question, choices);
+        } finally {
+            Signals.unregister("INT", before);
         }
     }
 

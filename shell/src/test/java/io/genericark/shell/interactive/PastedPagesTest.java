@@ -27,7 +27,7 @@ class PastedPagesTest {
     private Path dir;
 
     @ParameterizedTest
-    @CsvSource({"README.md, vip web, vip web", "docs/start/quickstart.md, web, web"})
+    @CsvSource({"README.md, shop vip web, shop vip web", "docs/start/quickstart.md, web, web"})
     void theyCreateAndStartWhatThePageSays(String page, String created, String started) throws IOException {
         var blocks = BLOCK.matcher(OutputBlock.asProcedure(Files.readString(ROOT.resolve(page))))
                 .results()
@@ -36,7 +36,13 @@ class PastedPagesTest {
         var socket = dir.resolve("admin.sock");
         try (var cluster = new FakeCluster(socket)) {
             cluster.kits = new AdminReply.KitList(
-                    List.of(kit("systemd:nginx"), kit("ip-address", "ip"), kit("hello")), List.of(), List.of());
+                    List.of(
+                            kit("command", "command", "user"),
+                            kit("systemd:nginx"),
+                            kit("ip-address", "ip"),
+                            kit("hello")),
+                    List.of(),
+                    List.of());
             for (var block : blocks) {
                 try (var shell = new Keyboard(Keyboard.Kind.FULL, socket, CommandHistory.inMemory())) {
                     shell.pastes(block).types("exit", ENTER);

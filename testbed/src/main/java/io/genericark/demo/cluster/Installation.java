@@ -1,6 +1,6 @@
 package io.genericark.demo.cluster;
 
-import io.genericark.kitclient.plugins.PythonImports;
+import io.genericark.kitclient.plugins.ShippedImports;
 import io.genericark.node.AgentMain;
 import io.genericark.process.ClassArchives;
 import io.genericark.process.ClassPath;
@@ -123,7 +123,7 @@ public record Installation(Path home, Path dist) {
                     Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
                 }
             }
-            for (var helper : PythonImports.of(scripts().resolve(entry))) {
+            for (var helper : ShippedImports.of(scripts().resolve(entry))) {
                 var copy = smaller.scripts().resolve(scripts().relativize(helper));
                 Files.createDirectories(copy.resolveSibling(""));
                 Files.copy(helper, copy, StandardCopyOption.REPLACE_EXISTING);

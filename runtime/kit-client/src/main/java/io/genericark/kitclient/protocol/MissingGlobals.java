@@ -43,9 +43,9 @@ public final class MissingGlobals {
             entry("__filename", PATHS));
 
     private static final Map<String, String> MODULES = Map.ofEntries(
-            entry("fs", "ctx.readFile, ctx.writeFile, ctx.exists, ctx.listDir and ctx.removeFile"),
+            entry("fs", "ctx.readFile, ctx.writeFile, ctx.exists, ctx.fileAge, ctx.listDir and ctx.removeFile"),
             entry("child_process", "a call such as ctx.exec(['program', 'argument']), or ctx.spawn for the service,"),
-            entry("net", "ctx.tcpConnect(address, port)"),
+            entry("net", "ctx.tcpConnect(address, port) or ctx.tcpRequest(address, port, line)"),
             entry("http", "ctx.http(url) or fetch(url)"),
             entry("https", "ctx.http(url) or fetch(url)"),
             entry("dns", "ctx.dns(name)"),

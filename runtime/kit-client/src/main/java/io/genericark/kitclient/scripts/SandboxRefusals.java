@@ -51,7 +51,7 @@ public final class SandboxRefusals {
                             + "|(?<=\\.)(?:(?:exists|is_file|is_dir|iterdir)(?=\\(\\))|(?:(?:read|write)_(?:text|bytes)|unlink|mkdir|touch)(?=\\())"),
             new Lack(
                     "the network",
-                    "ctx.tcp_connect, ctx.http or ctx.dns",
+                    "ctx.tcp_request, ctx.tcp_connect, ctx.http or ctx.dns",
                     "socket|socketserver|ssl|http\\.(?:client|server)|urllib\\.request|xmlrpc|smtplib|ftplib|imaplib|poplib|telnetlib",
                     "\\basyncio\\.(?:open_(?:unix_)?connection|start_(?:unix_)?server)\\b"),
             new Lack(

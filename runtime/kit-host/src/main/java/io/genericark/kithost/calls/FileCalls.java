@@ -122,6 +122,19 @@ record FileCalls(KitContext ctx) {
         return Files.exists(path(arguments));
     }
 
+    /** Returns the milliseconds since the last change, and 0 for one in the future; null when there is no such file. */
+    @Nullable
+    Object age(JsonNode arguments) throws IOException, KitException {
+        try {
+            return Math.max(
+                    0,
+                    System.currentTimeMillis()
+                            - Files.getLastModifiedTime(path(arguments)).toMillis());
+        } catch (NoSuchFileException e) {
+            return null;
+        }
+    }
+
     /** Returns the sorted names; null when there is no such directory. */
     @Nullable
     Object list(JsonNode arguments) throws IOException, KitException {

@@ -95,10 +95,12 @@ public final class HostFunctions {
         needing(Need.FILES, "readFile", files::read);
         needing(Need.FILES, "exists", files::exists);
         needing(Need.FILES, "listDir", files::list);
+        needing(Need.FILES, "fileAge", files::age);
         needing(Need.FILES, "writeFile", changing("writeFile", files::write));
         needing(Need.FILES, "removeFile", changing("removeFile", files::remove));
         ProbeCalls probes = new ProbeCalls(ctx, history);
         needing(Need.NETWORK, "tcpConnect", probes::tcpConnect);
+        needing(Need.NETWORK, "tcpRequest", new TcpCalls(ctx)::request);
         needing(Need.NETWORK, "dns", probes::dns);
         needing(Need.NETWORK, "http", new HttpCalls(ctx)::http);
         LibraryCalls libraries = new LibraryCalls(ctx);

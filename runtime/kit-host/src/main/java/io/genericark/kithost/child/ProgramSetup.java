@@ -33,7 +33,15 @@ public final class ProgramSetup {
     public static final ProgramSetup NONE = new ProgramSetup(Surroundings.NONE, Map.of(), new Masking());
 
     private static final Pattern RUN_DIRECTORY = Pattern.compile("(?!ark$)\\w[\\w.@-]*");
-    private static final Pattern LIMIT = Pattern.compile("\\d{1,10}(:\\d{1,10})?");
+    private static final Pattern LIMIT = Pattern.compile("(\\d{1,10}|infinity)(:(\\d{1,10}|infinity))?");
+
+    /** Like systemd, it takes the nearest limit that it may set. In a container, even root may not raise the hard one. */
+    private static final String SET_LIMIT = """
+            set -- "$(/bin/cat /proc/sys/fs/nr_open)" "$@"
+            { ulimit -n $(($3 < $1 ? $3 : $1)) || ulimit -n "$(ulimit -Hn)"; ulimit -Sn "$2"; } 2>/dev/null
+            shift 3; exec "$@"\
+            """;
+
     private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,5})([KMGT])");
     private static final int LARGEST_FILE = 256 << 10;
     private static final int SHORTEST_PASSWORD = 4;
@@ -94,7 +102,7 @@ public final class ProgramSetup {
         String run = filled.runtimeDirectory();
         require("runtimeDirectory", run, RUN_DIRECTORY.matcher(run).matches(), "a name of its own, without /run/");
         String limit = filled.limitNofile();
-        require("limitNofile", limit, LIMIT.matcher(limit).matches(), "a number, or SOFT:HARD");
+        require("limitNofile", limit, LIMIT.matcher(limit).matches(), "a number, infinity, or SOFT:HARD");
         require(
                 "memoryMax",
                 filled.memoryMax(),
@@ -248,7 +256,7 @@ public final class ProgramSetup {
         var declared = variables();
         declared.keySet().removeAll(own);
         var argv = new ArrayList<String>();
-        declared(filled.limitNofile()).ifPresent(limit -> argv.addAll(List.of("prlimit", "--nofile=" + limit, "--")));
+        declared(filled.limitNofile()).ifPresent(limit -> argv.addAll(limited(limit)));
         user.map(Account::prefix).ifPresent(argv::addAll);
         var environment = new LinkedHashMap<>(runtimeVariable());
         if (Platform.isWindows()) {
@@ -263,5 +271,12 @@ public final class ProgramSetup {
         }
         argv.addAll(program);
         return new Wrapped(argv, environment);
+    }
+
+    private static List<String> limited(String limit) {
+        List<String> both =
+                List.of(limit.replace("infinity", "" + Integer.MAX_VALUE).split(":", -1));
+        // the shell would read a number with a leading zero as octal
+        return List.of("/bin/sh", "-c", SET_LIMIT, "ark", both.getFirst(), "" + Long.parseLong(both.getLast()));
     }
 }

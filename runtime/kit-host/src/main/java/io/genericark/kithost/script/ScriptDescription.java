@@ -3,6 +3,7 @@ package io.genericark.kithost.script;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueType;
 import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
@@ -13,6 +14,7 @@ import io.genericark.api.ParameterType;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kithost.calls.Needs;
+import io.genericark.kithost.child.Placeholders;
 import io.genericark.kithost.supervision.Declaration;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,6 +90,14 @@ final class ScriptDescription {
     private static final Set<String> TIMEOUTS = Set.of("restore", "remove", "quickCheck", "recover", "release");
     private static final Set<String> PARAMETER =
             Set.of("type", "default", "min", "max", "values", "required", "live", "help");
+
+    /** What JavaScript, Python and JSON Schema call the types of parameters. */
+    private static final Map<String, ParameterType> USUAL_TYPES = Map.of(
+            "STRING", ParameterType.TEXT,
+            "STR", ParameterType.TEXT,
+            "INT", ParameterType.INTEGER,
+            "BOOLEAN", ParameterType.FLAG,
+            "BOOL", ParameterType.FLAG);
 
     private static final List<Flag> FLAGS = List.of(
             new Flag("checkAfterRemove", true, Ability.CHECK_AFTER_REMOVE),
@@ -264,13 +274,23 @@ final class ScriptDescription {
         return Optional.of(name);
     }
 
-    private static StopSignal stopSignal(Config config) {
-        String name = config.hasPath("stopSignal") ? String.valueOf(config.getAnyRef("stopSignal")) : "TERM";
-        return Arrays.stream(StopSignal.values())
-                .filter(signal -> name.equalsIgnoreCase(signal.name()) || name.equalsIgnoreCase("SIG" + signal))
+    /** A signal, or the placeholder of a parameter whose values are all signals. */
+    private static String stopSignal(Config config) {
+        String text = config.hasPath("stopSignal") ? SurroundingsKeys.text(config, "stopSignal") : "TERM";
+        List<String> names = Placeholders.namesIn(text).stream()
+                .filter(name -> text.equals("%{" + name + "}"))
+                .map(name -> ConfigUtil.joinPath("parameters", name, "values"))
+                .filter(config::hasPath)
+                .map(config::getStringList)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(where(config) + "stopSignal '" + name
-                        + "' is unknown; use one of " + Arrays.toString(StopSignal.values())));
+                .orElse(List.of(text));
+        for (String name : names) {
+            if (Declaration.signalNamed(name).isEmpty()) {
+                throw new IllegalArgumentException(where(config) + "stopSignal '" + name + "' is unknown; use one of "
+                        + Arrays.toString(StopSignal.values()) + ", or %{NAME} for a parameter with such values");
+            }
+        }
+        return text;
     }
 
     private static ActionTimeouts timeouts(Config config) {
@@ -332,8 +352,9 @@ final class ScriptDescription {
 
     private static ParameterType type(Config config, String where) {
         String word = text(config, "type", "text");
+        String name = word.toUpperCase(Locale.ROOT);
         return Arrays.stream(ParameterType.values())
-                .filter(type -> type.name().equals(word.toUpperCase(Locale.ROOT)))
+                .filter(type -> type == USUAL_TYPES.get(name) || type.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         where + "type '" + word + "' is unknown; use text, integer, flag, duration or list"));

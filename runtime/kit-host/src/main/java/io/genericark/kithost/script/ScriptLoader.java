@@ -2,7 +2,7 @@ package io.genericark.kithost.script;
 
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.plugins.ContentHash;
-import io.genericark.kitclient.plugins.PythonImports;
+import io.genericark.kitclient.plugins.ShippedImports;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.scripts.KitSources;
@@ -93,7 +93,7 @@ final class ScriptLoader {
         if (Files.isDirectory(entry)) {
             return ContentHash.ofAll(entry);
         }
-        List<Path> files = new ArrayList<>(PythonImports.of(entry));
+        List<Path> files = new ArrayList<>(ShippedImports.of(entry));
         files.add(entry);
         return ContentHash.ofKit(entry.resolveSibling(""), files);
     }

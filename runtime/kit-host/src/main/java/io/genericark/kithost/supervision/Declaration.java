@@ -9,6 +9,7 @@ import io.genericark.api.Surroundings;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Observation.ServiceType;
 import io.genericark.kithost.child.Placeholders;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,13 +20,14 @@ import java.util.stream.Collectors;
 /**
  * What a kit says about its service.
  *
+ * @param signal the name of its stop signal, or a placeholder
  * @param user as whom its programs run
  * @param dataParameter the parameter of a script that names its data directory
  * @param actions those of {@link #OPTIONAL} that it has itself
  */
 public record Declaration(
         ServiceType type,
-        StopSignal stopSignal,
+        String signal,
         Optional<String> user,
         Surroundings surroundings,
         Optional<String> dataParameter,
@@ -44,7 +46,7 @@ public record Declaration(
             case DaemonKit daemon ->
                 new Declaration(
                         ServiceType.DAEMON,
-                        daemon.stopSignal(),
+                        daemon.stopSignal().name(),
                         daemon.user(),
                         daemon.surroundings(),
                         Optional.empty(),
@@ -54,7 +56,7 @@ public record Declaration(
             default ->
                 new Declaration(
                         ServiceType.declaredBy(kit.abilities()),
-                        StopSignal.TERM,
+                        StopSignal.TERM.name(),
                         Optional.empty(),
                         Surroundings.NONE,
                         Optional.empty(),
@@ -82,7 +84,7 @@ public record Declaration(
     private Declaration filledWith(Map<String, String> parameters) {
         return new Declaration(
                 type,
-                stopSignal,
+                Placeholders.fill(signal, parameters),
                 user.map(name -> Placeholders.fill(name, parameters)),
                 surroundings,
                 dataParameter,
@@ -95,6 +97,18 @@ public record Declaration(
         } catch (NoSuchMethodException e) {
             throw new LinkageError("every kit has " + action.word(), e);
         }
+    }
+
+    /** With or without {@code SIG}, in any case. */
+    public static Optional<StopSignal> signalNamed(String name) {
+        return Arrays.stream(StopSignal.values())
+                .filter(signal -> name.equalsIgnoreCase(signal.name()) || name.equalsIgnoreCase("SIG" + signal))
+                .findFirst();
+    }
+
+    /** SIGTERM if a parameter names no signal: that fails each start, but must not prevent a stop. */
+    public StopSignal stopSignal() {
+        return signalNamed(signal).orElse(StopSignal.TERM);
     }
 
     /** Empty as long as it depends on the parameters of a resource. */

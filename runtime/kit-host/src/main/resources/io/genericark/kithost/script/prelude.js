@@ -161,6 +161,7 @@
     processes: (which) => call('processes', which),
     kill: (pid, signal = 'TERM') => call('kill', { pid, signal }),
     tcpConnect: (address, port, timeout = 1000) => call('tcpConnect', { address, port, timeout }),
+    tcpRequest: (address, port, line, options = {}) => call('tcpRequest', { ...options, address, port, line }),
     http: (url, options = {}) => call('http', { ...options, url }),
     dns: (name, options = {}) => call('dns', { ...options, name }),
     sleep: (time) => call('sleep', { millis: time }),
@@ -170,6 +171,7 @@
     removeFile: (path) => call('removeFile', { path }),
     exists: (path) => call('exists', { path }),
     listDir: (path) => call('listDir', { path }),
+    fileAge: (path) => call('fileAge', { path }) ?? Infinity, // null would be younger than any limit
     state: Object.freeze({
       get: (name) => call('state.get', { name }),
       set: (name, value) => call('state.set', { name, value }),

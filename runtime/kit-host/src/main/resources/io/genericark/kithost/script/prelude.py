@@ -307,6 +307,9 @@ class Context:
     def tcp_connect(self, address: str, port: int, timeout: Time = 1000) -> Any:
         return self._call("tcpConnect", address=address, port=port, timeout=with_unit(timeout))
 
+    def tcp_request(self, address: str, port: int, line: str, until: str | None = None, timeout: Time | None = None) -> Any:
+        return self._call("tcpRequest", address=address, port=port, line=line, until=until, timeout=with_unit(timeout))
+
     def http(self, url: str, method: str | None = None, headers: Texts | None = None, body: str | None = None, timeout: Time | None = None,
              ca: FileName | None = None) -> Fields:
         trusted = None if ca is None else str(ca)
@@ -336,6 +339,10 @@ class Context:
 
     def list_dir(self, path: FileName) -> Any:
         return self._call("listDir", path=str(path))
+
+    def file_age(self, path: FileName) -> Any:
+        age = self._call("fileAge", path=str(path))
+        return float("inf") if age is None else age
 
 
 class Kit:

@@ -68,7 +68,7 @@ class SandboxedKit(Kit):
         setattr(os.path, "realpath", realpath)
 
     def _guard_sockets(self) -> None:
-        instead = "ctx.tcp_connect, ctx.http or ctx.dns"
+        instead = "ctx.tcp_request, ctx.tcp_connect, ctx.http or ctx.dns"
         self._guard(_socket, RESOLVING, "the network", instead)
         advice = self._advice
 

@@ -46,7 +46,7 @@ class ScriptMistakesTest {
             js | globalThis.mine = () => 1; mine(); if (typeof Buffer === 'function') Buffer.from('') |
             js | const env = { ...process.env }                          | 1 WARNING JavaScript kits have no process. Next: use ctx.parameters for settings, ctx.exec for programs (env only adds variables), and throw to fail
             js | const id = `${crypto.randomUUID()}`                     | 1 WARNING JavaScript kits have no crypto. Next: use Math.random, or ctx.exec with a program such as openssl
-            js | const net = require('net')                              | 1 WARNING JavaScript kits have no require. Next: use ctx.tcpConnect(address, port) instead of net
+            js | const net = require('net')                              | 1 WARNING JavaScript kits have no require. Next: use ctx.tcpConnect(address, port) or ctx.tcpRequest(address, port, line) instead of net
             py | def f(ctx):¶    r = ctx.http(u)¶    return r.status_code == 200¶def g(r): r.text | 3 WARNING the result of ctx.http has no status_code. Next: use its status
             js | const f = (ctx) => ctx.http(String(1)).json()           | 1 WARNING the result of ctx.http has no json. Next: use JSON.parse on its body
             py | def quick_check(ctx):¶    ctx.exec(['x'])¶def f(): return 1 | 1 WARNING quick_check returns nothing, so its result is unknown. Next: return True if the service works, and False if not

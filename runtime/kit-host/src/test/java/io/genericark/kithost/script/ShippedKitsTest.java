@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.genericark.api.Ability;
 import io.genericark.core.kit.PushRules;
 import io.genericark.kitclient.plugins.ContentHash;
-import io.genericark.kitclient.plugins.PythonImports;
+import io.genericark.kitclient.plugins.ShippedImports;
 import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
@@ -94,7 +94,7 @@ class ShippedKitsTest {
         for (var name : List.of("postgresql", "mariadb")) {
             var kit = SampleKits.DIRECTORY.resolve(name + ".py");
             long bytes = Files.size(kit);
-            for (var helper : PythonImports.of(kit)) {
+            for (var helper : ShippedImports.of(kit)) {
                 bytes += Files.size(helper);
             }
             assertThat(bytes).as(name).isLessThanOrEqualTo(PushRules.LARGEST_KIT - 16 * 1024);

@@ -30,7 +30,8 @@ final class ShortTimes {
                 case "sleep" -> FIRST.matcher(arguments);
                 case "tcpConnect", "tcp_connect" ->
                     (THIRD.matcher(arguments).find() ? THIRD : OPTION).matcher(arguments);
-                case "exec", "http", "dns", "waitUntil", "wait_until" -> OPTION.matcher(arguments);
+                case "exec", "http", "tcpRequest", "tcp_request", "dns", "waitUntil", "wait_until" ->
+                    OPTION.matcher(arguments);
                 default -> OPTION.matcher("");
             };
             while (time.find()) {

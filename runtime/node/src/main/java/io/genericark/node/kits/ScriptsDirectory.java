@@ -5,7 +5,7 @@ import io.genericark.core.kit.PushRules;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.kitclient.plugins.ContentHash;
-import io.genericark.kitclient.plugins.PythonImports;
+import io.genericark.kitclient.plugins.ShippedImports;
 import io.genericark.kitclient.protocol.ScriptDirectories;
 import io.genericark.kitclient.scripts.KitSources;
 import io.genericark.kitclient.scripts.ScriptSource;
@@ -108,7 +108,7 @@ public final class ScriptsDirectory {
     /** The refusal to push a shipped kit: the copy would override it on the other nodes only, and outlast their upgrades. */
     public String whyShippedIsNotPushed(String kit, Path source) throws IOException {
         var shipped = source.resolveSibling("");
-        var entries = Stream.concat(Stream.of(source), PythonImports.of(source).stream())
+        var entries = Stream.concat(Stream.of(source), ShippedImports.of(source).stream())
                 .map(file ->
                         shipped.resolve(shipped.relativize(file).getName(0)).toString())
                 .distinct()

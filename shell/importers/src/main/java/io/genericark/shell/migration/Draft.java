@@ -28,6 +28,7 @@ public final class Draft {
 
     /** A script of the same name would replace one of these kits for all resources. */
     private static final Set<String> SHIPPED_KITS = Set.of(
+            "command",
             "cross-region-tgw",
             "demo",
             "demo-disk",

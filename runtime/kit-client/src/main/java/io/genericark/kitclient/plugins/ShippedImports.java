@@ -12,25 +12,29 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Finds the helpers of a shipped Python kit without running it. Knows the forms that those kits use: {@code import a.b} and
- * {@code from a import b, c}, each on one line. Every start of a kit-host reads all shipped kits, and this is quicker than
+ * Finds the helpers of a shipped kit without running it. Knows the forms that those kits use: {@code import a.b},
+ * {@code from a import b, c} and {@code import ... from './a.js'}, each on one line. Every start of a kit-host reads all shipped kits, and this is quicker than
  * {@code KitSources}. Blocks while files are read.
  */
-public final class PythonImports {
+public final class ShippedImports {
     private static final Pattern IMPORT = Pattern.compile("(?m)^ *(?:from ([\\w.]+) )?import ([\\w., ]+)");
 
-    private PythonImports() {}
+    private static final Pattern IN_JAVASCRIPT = Pattern.compile("(?m)^import .* from '\\./([\\w.-]+)';");
 
-    /** The files in and below the kit's directory that it imports, directly or not. Empty for a kit in another language. */
+    private ShippedImports() {}
+
+    /** The files in and below the kit's directory that it imports, directly or not. Empty for a kit of executables. */
     public static SortedSet<Path> of(Path kit) throws IOException {
         var found = new TreeSet<Path>();
         var unread = new ArrayDeque<Path>();
-        if (kit.toString().endsWith(".py")) {
+        boolean isPython = kit.toString().endsWith(".py");
+        if (isPython || kit.toString().endsWith(".js") || kit.toString().endsWith(".mjs")) {
             unread.add(kit);
         }
         while (!unread.isEmpty()) {
-            for (var module : modules(Files.readString(unread.remove(), StandardCharsets.ISO_8859_1))) {
-                var file = kit.resolveSibling(module.replace('.', '/') + ".py");
+            var source = Files.readString(unread.remove(), StandardCharsets.ISO_8859_1);
+            for (var name : isPython ? pythonFiles(source) : javaScriptFiles(source)) {
+                var file = kit.resolveSibling(name);
                 if (Files.isRegularFile(file) && !file.equals(kit) && found.add(file)) {
                     unread.add(file);
                 }
@@ -39,8 +43,16 @@ public final class PythonImports {
         return found;
     }
 
-    /** Every name that may be a module. */
-    private static List<String> modules(String source) {
+    private static List<String> javaScriptFiles(String source) {
+        return IN_JAVASCRIPT
+                .matcher(source)
+                .results()
+                .map(line -> String.valueOf(line.group(1)))
+                .toList();
+    }
+
+    /** The file of every name that may be a module. */
+    private static List<String> pythonFiles(String source) {
         var modules = new ArrayList<String>();
         for (var line = IMPORT.matcher(source); line.find(); ) {
             var parent = line.group(1);
@@ -53,6 +65,6 @@ public final class PythonImports {
             }
         }
         modules.removeIf(name -> name.startsWith("."));
-        return modules;
+        return modules.stream().map(name -> name.replace('.', '/') + ".py").toList();
     }
 }
