@@ -1,5 +1,5 @@
 #!/usr/bin/perl
-# ark.pl BASH LAUNCHER WORD...: the thin client (ADR 15). Has the node run an everyday command, and prints its replies.
+# ark.pl BASH LAUNCHER KIND WORD...: the thin client (ADR 15). Has the node run an everyday command, and prints its replies.
 # It does what NodeCommandClient does. In every doubtful case it returns to the launcher, which starts that client.
 # It loads no module: each takes about as long as all of this, and small systems have few. CI checks it with warnings on.
 use v5.16;
@@ -10,7 +10,7 @@ my %SIGNALS = (HUP => 1, INT => 2, TERM => 15);
 my ($FAILED, $UNREACHABLE) = (1, 8);
 my ($USUAL_WIDTH, $UNLIMITED_WIDTH) = (80, 2**31 - 1);
 my $LONGEST_SOCKET_PATH = 100;
-my ($PATIENCE_SECONDS, $TAB_PATIENCE_SECONDS) = (60, 2);
+my ($PATIENCE_SECONDS, $LOOKUP_PATIENCE_SECONDS) = (60, 2);
 
 my %MESSAGES = (
     ENGLISH => {
@@ -31,8 +31,9 @@ my %MESSAGES = (
     },
 );
 
-my ($bash, $launcher, @words) = @ARGV;
-my $is_tab = $words[0] eq '__complete';
+my ($bash, $launcher, $kind, @words) = @ARGV;
+my $is_lookup = $kind eq 'lookup';    # such as help and Tab
+my $is_handed_back = 0;
 
 sub variable {
     my ($name) = @_;
@@ -142,18 +143,19 @@ sub begin {
     my $node = connect_to_node() // return;
     write_all($node, $request) or return;
     my $reply = reply($node);
-    return $reply->{is} eq 'failed' ? () : ($node, $reply);
+    $is_handed_back = $reply->{is} eq 'failed';
+    return $is_handed_back ? () : ($node, $reply);
 }
 
-# A node that is late may begin the command at any moment, so only Tab may go to the other client then.
+# A node that is late may begin the command at any moment, so only a lookup may go to the other client then.
 sub begin_in_time {
     local $SIG{ALRM} = sub {
-        die "too late\n" if $is_tab;
+        die "too late\n" if $is_lookup;
         tell_user('unknown', $MESSAGES{ language() }{silent});
         exit $UNREACHABLE;
     };
     return eval {
-        alarm($is_tab ? $TAB_PATIENCE_SECONDS : $PATIENCE_SECONDS);
+        alarm($is_lookup ? $LOOKUP_PATIENCE_SECONDS : $PATIENCE_SECONDS);
         my @begun = begin();
         alarm 0;
         @begun;
@@ -186,4 +188,4 @@ sub finish {
 }
 
 local $ENV{LC_ALL} = variable('LC_ALL') && 'C.UTF-8';    # or bash warns again of a locale that is not installed
-exec {$bash} $bash, $launcher, '__java', @words or die "ark: cannot run $bash: $!\n";
+exec {$bash} $bash, $launcher, $is_handed_back ? '__handed-back' : '__java', @words or die "ark: cannot run $bash: $!\n";

@@ -29,6 +29,9 @@ import org.jline.utils.Signals;
 
 /** The process behind {@code ark}: one command, a script of commands, or the interactive shell. */
 public final class ArkMain {
+    /** Set by the launcher if the node has handed this command back to the thin client. */
+    private static final String HANDED_BACK = "ark.handed-back";
+
     private ArkMain() {}
 
     /** Exits the JVM with the command's exit code. */
@@ -40,7 +43,7 @@ public final class ArkMain {
             var _ = byNode(List.of("status")); // the training runs a script, which never takes this path
         }
         var words = List.of(Platform.CURRENT.arguments(ArkMain.class, args));
-        var code = byNode(words);
+        var code = Boolean.getBoolean(HANDED_BACK) ? OptionalInt.empty() : byNode(words);
         if (code.isPresent()) {
             // nothing is left to flush, and System.exit would search the class path for a logger
             Runtime.getRuntime().halt(Machine.exitCode(code.getAsInt()));

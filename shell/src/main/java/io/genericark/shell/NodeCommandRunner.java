@@ -8,6 +8,7 @@ import io.genericark.shell.command.ArkCommandLine;
 import io.genericark.shell.command.EverydayCommands;
 import io.genericark.shell.interactive.LoginShellCompleter;
 import io.genericark.shell.session.Exit;
+import io.genericark.shell.session.Time;
 import java.util.OptionalInt;
 
 /** Runs the {@link EverydayCommands} and Tab completion inside a node. */
@@ -15,7 +16,7 @@ public final class NodeCommandRunner implements CommandRunner {
     @Override
     public OptionalInt run(AdminRequest.Run command, Caller caller, ProtectionCache verdicts) {
         var words = command.words();
-        var run = new TentativeRun(command, caller, verdicts);
+        var run = new TentativeRun(command, caller, verdicts, Time.SYSTEM);
         if (LoginShellCompleter.isAskedBy(words) && LoginShellCompleter.needsOnlyNode(words.getLast())) {
             return run.run((node, console) -> {
                 LoginShellCompleter.candidates(console, node, words.getLast()).forEach(console.out()::println);
@@ -23,7 +24,7 @@ public final class NodeCommandRunner implements CommandRunner {
             });
         }
         return EverydayCommands.include(words)
-                ? run.run((node, console) -> ArkCommandLine.execute(node, console, words))
+                ? run.run((node, console) -> ArkCommandLine.executeIfEveryday(node, console, words))
                 : OptionalInt.empty();
     }
 }

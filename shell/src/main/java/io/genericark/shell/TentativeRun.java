@@ -4,6 +4,7 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Printed;
 import io.genericark.admin.AdminRequest;
 import io.genericark.admin.CommandRunner.Caller;
+import io.genericark.admin.Permission;
 import io.genericark.admin.ProtectionCache;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.StateSize;
@@ -23,18 +24,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TimeZone;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToIntBiFunction;
 
 /**
  * One command inside a node. Its output is held back until it ends or submits a change. Until then it is abandoned, and left to the client,
  * as soon as it asks the user, waits, or needs anything that is costly for a node. So a command takes effect in one of the two, never in both.
  */
-final class TentativeRun implements Time {
+final class TentativeRun implements Time, NodeAccess.Transport {
     /** The most resources for which a node runs a command itself, because its heap is small. */
     static final int MOST_RESOURCES = 500;
 
-    /** The most bytes of text in the state for which a node runs a command itself: the output may hold several copies of them. */
+    /** The most bytes of text in the state, or in records, for which a node runs a command itself: the output may hold several copies of them. */
     static final int MOST_BYTES = 512 * 1024;
+
+    /** What a line of a log or of the audit trail takes in addition to its text, in the heap and in the output. */
+    private static final int BYTES_OF_RECORD = 100;
+
+    /** How long a command may be tentative. Its last request may take 30 s more, and the client gives up after a minute. */
+    static final long LONGEST_MILLIS = 20_000;
 
     private enum State {
         TENTATIVE,
@@ -45,13 +53,18 @@ final class TentativeRun implements Time {
     private final AdminRequest.Run command;
     private final Caller caller;
     private final ProtectionCache verdicts;
+    private final Time clock;
+    private final long beganMillis;
+    private final AtomicLong recordBytes = new AtomicLong();
     private final List<Printed> held = new ArrayList<>();
     private State state = State.TENTATIVE;
 
     /** Whether the last request was a probe. Every start waits for some, and would otherwise need a client's JVM. */
-    private boolean isProbing;
+    private volatile boolean isProbing;
 
-    TentativeRun(AdminRequest.Run command, Caller caller, ProtectionCache verdicts) {
+    TentativeRun(AdminRequest.Run command, Caller caller, ProtectionCache verdicts, Time clock) {
+        this.clock = clock;
+        beganMillis = clock.nowMillis();
         this.verdicts = verdicts;
         this.command = command;
         this.caller = caller;
@@ -64,7 +77,7 @@ final class TentativeRun implements Time {
         var person = command.hasTerminal() ? (Console.Person) this::askUser : Console.Person.NOBODY;
         var console = new Console(
                 writer(Printed.Destination.OUT), writer(Printed.Destination.ERR), () -> page, person, this, language);
-        var code = body.applyAsInt(new NodeAccess(this::askNode, this, verdicts), console);
+        var code = body.applyAsInt(new NodeAccess(this, this, verdicts), console);
         console.out().flush();
         console.err().flush();
         // a newer client may know the option, and has a socket to follow events on
@@ -112,26 +125,60 @@ final class TentativeRun implements Time {
         return state == State.ABANDONED;
     }
 
-    private void leaveToClient() {
+    @Override
+    public void requireClient() {
         if (abandon()) {
             throw Exit.INTERRUPTED.failure("interrupted");
         }
     }
 
-    private AdminReply askNode(AdminRequest request) {
+    @Override
+    public Optional<Permission> permission() {
+        return Optional.of(caller.permission());
+    }
+
+    @Override
+    public AdminReply ask(AdminRequest request) {
+        if (isAbandoned() || clock.nowMillis() - beganMillis > LONGEST_MILLIS) {
+            requireClient();
+        }
         isProbing = request instanceof AdminRequest.Probe;
         if (request instanceof AdminRequest.Submit) {
             if (!begin() || caller.isGone()) {
                 throw Exit.INTERRUPTED.failure("interrupted");
             }
         } else if (!isCheap(request) && !isProbing) {
-            leaveToClient();
+            requireClient();
         }
         var reply = caller.ask(request);
-        if (reply instanceof AdminReply.Snapshot snapshot && isLarge(snapshot.state())) {
-            leaveToClient();
+        if ((reply instanceof AdminReply.Snapshot snapshot && isLarge(snapshot.state()))
+                || recordBytes.addAndGet(recordBytes(reply)) > MOST_BYTES) {
+            requireClient();
         }
         return reply;
+    }
+
+    private synchronized boolean isAbandoned() {
+        return state == State.ABANDONED;
+    }
+
+    /** The size of the records in a reply. A command collects such replies from all nodes, and may ask for more. */
+    private static long recordBytes(AdminReply reply) {
+        return switch (reply) {
+            case AdminReply.LogLines found ->
+                found.lines().stream()
+                        .mapToLong(line -> BYTES_OF_RECORD
+                                + line.text().length()
+                                + line.trace().length())
+                        .sum();
+            case AdminReply.Audited found ->
+                found.entries().stream()
+                        .mapToLong(entry -> BYTES_OF_RECORD
+                                + entry.request().length()
+                                + entry.answer().length())
+                        .sum();
+            default -> 0;
+        };
     }
 
     private static boolean isLarge(ClusterState state) {
@@ -139,33 +186,40 @@ final class TentativeRun implements Time {
                 || StateSize.resources(state) + StateSize.reports(state) > MOST_BYTES;
     }
 
-    /** Whether a request runs no kit, and has an answer that grows only with the cluster's state. */
+    /** Whether a request runs no action of a kit, and has an answer that is bounded or grows only with the cluster's state. */
     private static boolean isCheap(AdminRequest request) {
         return request instanceof AdminRequest.GetSnapshot
                 || request instanceof AdminRequest.Checks
                 || request instanceof AdminRequest.Rehearsals
                 || request instanceof AdminRequest.PassedPreflights
                 || request instanceof AdminRequest.Kits
+                || request instanceof AdminRequest.OneKit
+                || request instanceof AdminRequest.Plugins
+                || request instanceof AdminRequest.Secrets
+                || request instanceof AdminRequest.Configuration
+                || request instanceof AdminRequest.Logs
+                || request instanceof AdminRequest.DaemonOutput
+                || request instanceof AdminRequest.Audit
                 || request instanceof AdminRequest.Operations
                 || request instanceof AdminRequest.OneOperation;
     }
 
     /** Leaves the command to the client, which can ask the user. After the first change that is too late, and the answer is no. */
     private Optional<String> askUser(String question) {
-        leaveToClient();
+        requireClient();
         return Optional.empty();
     }
 
     @Override
     public long nowMillis() {
-        return SYSTEM.nowMillis();
+        return clock.nowMillis();
     }
 
     @Override
     public ZoneId zone() {
         var zone = TimeZone.getTimeZone(command.zone());
         if (!zone.getID().equals(command.zone())) {
-            leaveToClient(); // the system knows a zone that Java does not
+            requireClient(); // the system knows a zone that Java does not
         }
         return zone.toZoneId();
     }
@@ -173,12 +227,12 @@ final class TentativeRun implements Time {
     @Override
     public void pause(long millis) throws InterruptedException {
         if (!isProbing) {
-            leaveToClient();
+            requireClient();
         }
         if (caller.isGone()) {
             throw new InterruptedException("the client has disconnected");
         }
-        SYSTEM.pause(millis);
+        clock.pause(millis);
     }
 
     @Override

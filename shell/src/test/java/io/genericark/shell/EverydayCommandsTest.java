@@ -8,6 +8,7 @@ import io.genericark.admin.AdminClient;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.admin.AdminServer;
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -27,12 +28,15 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +63,22 @@ class EverydayCommandsTest extends WithWebService {
             "node list",
             "node show node-b",
             "data",
+            "logs",
+            "logs web -o json",
+            "history audit",
+            "kit list",
+            "kit list --nodes",
+            "kit show ocf:heartbeat:IPaddr2",
+            "plugin list",
+            "secret",
+            "config show -o json",
+            "vip list",
+            "drill",
+            "simulate lose node-a",
+            "cluster export",
+            "cluster stop --plan",
+            "-o json resource set web port=81 --plan",
+            "resource restart web --plan",
             "switchover web --plan");
 
     private final StringWriter out = new StringWriter();
@@ -103,27 +123,129 @@ class EverydayCommandsTest extends WithWebService {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "history report",
+                "history -o json report",
+                "secret set db",
+                "secret -o json set db",
+                "drill -o json run web --plan",
+                "data -o json restart web"
+            })
+    void aSubcommandIsNotRunBecauseItsParentIs(String line) throws IOException {
+        assertThat(asThinClient(line)).isEmpty();
+    }
+
     @Test
-    void aSubcommandIsNotIncludedWithItsParent() {
-        Ran.grammar().getSubcommands().forEach((parent, command) -> {
-            for (var name : command.getSubcommands().keySet()) {
-                if (!EverydayCommands.NAMES.contains(parent + " " + name)) {
-                    assertThat(List.of(List.of(parent, name), List.of(parent, "-o", "json", name)))
-                            .noneMatch(EverydayCommands::include);
-                }
-            }
-        });
+    void theHelpOfEveryCommandIsThatOfTheWholeGrammar() throws IOException {
+        var lines = new ArrayList<>(List.of("help", "--help", "help all", "help shell", "help pcs", "help policies"));
+        names(Ran.grammar()).forEach(name -> lines.addAll(List.of("help " + name, name + " --help")));
+        lines.addAll(List.of("why ARK1105", "why --messages", "completion bash"));
+        var whole = ArkCommandLine.create(console(), Map.of());
+        for (var line : lines) {
+            out.getBuffer().setLength(0);
+            var code = whole.execute(line.split(" "));
+            var expected = new Ran(code, out.toString(), err.toString());
+
+            assertThat(asThinClient(line)).as(line).contains(expected);
+            assertThat(ark(line)).as(line).isEqualTo(expected);
+        }
+    }
+
+    private static Stream<String> names(CommandLine parent) {
+        return parent.getSubcommands().entrySet().stream()
+                .flatMap(each -> Stream.concat(
+                        Stream.of(each.getKey()), names(each.getValue()).map(name -> each.getKey() + " " + name)));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"why ARK1105", "why -o json 1105", "why --messages", "history audit", "history report"})
-    void noNodeIsAskedToExplainANumberOrToCollectRecords(String line) {
-        assertThat(EverydayCommands.include(List.of(line.split(" ")))).isFalse();
+    @ValueSource(strings = {"help later", "later --help", "node later --help", "why ARK9999"})
+    void theNodeSaysNothingAboutWhatANewerClientMayKnow(String line) throws IOException {
+        assertThat(asThinClient(line)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"resource stop web --yes --help", "resource stop web --yes --reason -h"})
+    void aLineThatAClientMayRepeatChangesNothing(String line) throws IOException {
+        var before = cluster.state().index();
+
+        var _ = asThinClient(line);
+
+        assertThat(cluster.state().index()).isEqualTo(before);
     }
 
     @Test
-    void theHelpNeedsNoOtherCommand() {
-        EverydayCommands.NAMES.forEach(name -> assertSameAsTheCommand(name + " --help"));
+    void theJavaClientNeedsNoNodeForHelp() {
+        assertLeftToTheClient("status --help");
+        assertLeftToTheClient("why ARK1105");
+    }
+
+    @Test
+    void aServiceIsDefinedChangedMovedAndDeletedInTheNode() {
+        cluster.submit(new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>()));
+        for (var line : List.of(
+                "resource create db --kit web.sh port=1",
+                "resource create ip --kit ocf:heartbeat:IPaddr2",
+                "resource depend db ip",
+                "resource set db port=2 failures=2",
+                "resource unset db failures",
+                "resource unextend db node-b --service",
+                "resource extend db node-b:2",
+                "resource clear db",
+                "resource restart web --yes",
+                "node drain node-a --yes",
+                "node resume node-a",
+                "resource undepend db ip",
+                "resource delete db ip")) {
+            assertThat(byNode(line).map(Ran::code)).as("%s: %s", line, err).contains(0);
+        }
+        assertThat(cluster.state().resources()).containsOnlyKeys(WEB, VIP);
+        assertThat(owner()).isEqualTo("node-b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "resource depend web db",
+                "resource delete web --service --yes",
+                "node maintenance node-b on --wait 1m"
+            })
+    void whatWaitsBetweenTwoChangesIsLeftToTheClient(String line) {
+        assertThat(ark("resource create db --kit web.sh port=1").code()).isZero();
+        assertLeftToTheClient(line);
+    }
+
+    @Test
+    void anOperatorIsRefusedBeforeTheFirstOfSeveralChanges() throws IOException {
+        var group = Files.readAttributes(dir, PosixFileAttributes.class).group().getName();
+        var access = new AdminAccess(dir.resolve("other.sock"), Optional.empty(), Optional.of(group), Optional.empty());
+        try (var _ = AdminServer.start(access, cluster)) {
+            assertThat(byNode(dir.resolve("other.sock.op"), "resource delete web --service --yes"))
+                    .map(Ran::code)
+                    .contains(7);
+        }
+        assertThat(err.toString()).contains("only an administrator");
+        assertThat(owner()).isEqualTo("node-a");
+    }
+
+    @Test
+    void aReaderGetsNoPassword() throws IOException {
+        assertThat(byNode("resource set web greeting=https://me:s3cr3t-Zr8@example.com/"))
+                .map(Ran::code)
+                .contains(0);
+        assertThat(byNode("cluster export").orElseThrow().out()).contains("s3cr3t-Zr8");
+        var group = Files.readAttributes(dir, PosixFileAttributes.class).group().getName();
+        var access = new AdminAccess(dir.resolve("other.sock"), Optional.empty(), Optional.of(group));
+        try (var _ = AdminServer.start(access, cluster)) {
+            for (var line : List.of("cluster export", "cluster export -o json", "resource show web", "history")) {
+                assertThat(byNode(dir.resolve("other.sock.ro"), line)
+                                .orElseThrow()
+                                .toString())
+                        .contains("web")
+                        .doesNotContain("s3cr3t-Zr8");
+            }
+        }
     }
 
     @Test
@@ -183,7 +305,9 @@ class EverydayCommandsTest extends WithWebService {
                 "history events -f",
                 "status --of-a-later-version",
                 "resource stop web",
-                "cluster export"
+                "logs -f",
+                "resource check web",
+                "cluster finish-upgrade --yes"
             })
     void whatWaitsOrFailsOrIsNotListedIsLeftToTheClient(String line) {
         assertLeftToTheClient(line);
@@ -271,6 +395,21 @@ class EverydayCommandsTest extends WithWebService {
 
     private static AdminRequest.Run request(List<String> words) {
         return new AdminRequest.Run(words, 80, "NONE", "ASCII", "ENGLISH", "UTC", false);
+    }
+
+    /** Sends any line, whatever the Java client would decide. Empty if the node hands it back. */
+    private Optional<Ran> asThinClient(String line) throws IOException {
+        var printed = new StringBuilder();
+        try (var client = AdminClient.connect(socket())) {
+            var reply = client.run(new AdminRequest.Run(
+                    List.of(line.split(" ")), Page.UNLIMITED, "NONE", "ASCII", "ENGLISH", "UTC", false));
+            for (; reply instanceof AdminReply.Printed each; reply = client.nextOfRun()) {
+                printed.append(each.text());
+            }
+            return reply instanceof AdminReply.Exited(int code)
+                    ? Optional.of(new Ran(code, printed.toString(), ""))
+                    : Optional.empty();
+        }
     }
 
     private void assertSameAsTheCommand(String line) {

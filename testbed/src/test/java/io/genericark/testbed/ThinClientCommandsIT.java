@@ -45,6 +45,26 @@ class ThinClientCommandsIT {
     private static final AdminReply PRINTED = new AdminReply.Printed(
             AdminReply.Printed.Destination.OUT, "\u001b[1m稼働 😀\t\\u0041\\\",\"is\":\"failed\"\n");
 
+    /** Everyday commands that can be repeated. */
+    private static final List<String> SAMPLES = List.of(
+            "cluster export",
+            "cluster quorum",
+            "data",
+            "history",
+            "history events",
+            "kit list",
+            "logs",
+            "node list",
+            "node show",
+            "resource list",
+            "resource show",
+            "resource start",
+            "resource stop",
+            "resource tree",
+            "status",
+            "switchover",
+            "why");
+
     private interface Attempt {
         Result by(InstalledClient client) throws Exception;
     }
@@ -74,6 +94,8 @@ class ThinClientCommandsIT {
             assertThat(thin.hasStartedJava()).isFalse();
             assertThat(compare(socket, PLAIN, "__complete 'ark node show '").out())
                     .contains("node-b");
+            assertThat(compare(socket, JAPANESE_TERMINAL, "help all").out()).contains("switchover");
+            assertThat(thin.hasStartedJava()).isFalse();
             assertThat(compare(socket, PLAIN, "status --wrong").code()).isEqualTo(2);
             assertThat(thin.run(socket, PLAIN, "switchover " + cluster.tag() + " node-b --yes")
                             .out())
@@ -84,7 +106,7 @@ class ThinClientCommandsIT {
 
     @Test
     void theLauncherKnowsEveryEverydayCommand() throws Exception {
-        for (var name : EverydayCommands.NAMES.stream().toList()) {
+        for (var name : EverydayCommands.NAMES) {
             assertThat(answered(thin, PLAIN, name, new AdminReply.Exited(3)).code())
                     .isEqualTo(3);
             assertThat(thin.hasStartedJava()).as(name).isFalse();
@@ -137,6 +159,15 @@ class ThinClientCommandsIT {
             assertThat(result.code()).isEqualTo(8);
             assertThat(result.err()).contains("the node is silent");
             assertThat(thin.hasStartedJava()).isFalse();
+        }
+    }
+
+    @Test
+    void helpDoesNotDependOnASilentNode() throws Exception {
+        try (var _ = listen()) {
+            var result = same(client -> client.run(root.resolve("mock"), PLAIN, "resource stop --help"));
+            assertThat(result.code()).isZero();
+            assertThat(result.out()).contains("ark resource stop");
         }
     }
 
@@ -225,14 +256,14 @@ class ThinClientCommandsIT {
         }
     }
 
-    /** A line for each everyday command. Only those that change something have a timeout. In this order, they leave the service running. */
+    /** A line for each sample. Only those that change something have a timeout. In this order, they leave the service running. */
     private static List<String> lines(TestCluster cluster) {
         var tag = " " + cluster.tag();
-        return EverydayCommands.NAMES.stream()
-                .sorted()
+        return SAMPLES.stream()
                 .map(name -> name
                         + switch (name) {
                             case "why", "resource show" -> tag;
+                            case "logs" -> " --level error";
                             case "node show" -> " node-a";
                             case "node list" -> " -o json";
                             case "resource start" -> tag + " --timeout 3m";

@@ -118,6 +118,11 @@ final class AdminConnection implements AutoCloseable {
             }
 
             @Override
+            public Permission permission() {
+                return permission;
+            }
+
+            @Override
             public void print(AdminReply.Printed output) {
                 try {
                     write(out, output);

@@ -12,6 +12,9 @@ public interface CommandRunner {
         /** Asks the node, with the name and the permission of the client. Thread-safe. */
         AdminReply ask(AdminRequest request);
 
+        /** The permission of the client's socket. */
+        Permission permission();
+
         /** Sends output to the client, which from then on does not run the command itself. */
         void print(AdminReply.Printed output);
 

@@ -72,6 +72,11 @@ final class CommandRuns {
         }
 
         @Override
+        public Permission permission() {
+            return Permission.READ;
+        }
+
+        @Override
         public void print(AdminReply.Printed output) {}
 
         @Override
@@ -89,6 +94,11 @@ final class CommandRuns {
         public AdminReply ask(AdminRequest request) {
             return CompletableFuture.supplyAsync(() -> caller.ask(request), Thread::startVirtualThread)
                     .join();
+        }
+
+        @Override
+        public Permission permission() {
+            return caller.permission();
         }
 
         @Override

@@ -29,6 +29,11 @@ class CommandRunsTest {
         }
 
         @Override
+        public Permission permission() {
+            return Permission.READ;
+        }
+
+        @Override
         public void print(Printed output) {}
 
         @Override

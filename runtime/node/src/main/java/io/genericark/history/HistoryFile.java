@@ -70,7 +70,7 @@ record HistoryFile(Path path) {
 
     /** Finds the last {@code count} wanted operations, and the gaps, which include damaged lines. */
     History find(Predicate<Operation> wanted, UnaryOperator<Operation> part, int count) {
-        var operations = new ArrayDeque<Operation>();
+        var found = new ArrayDeque<String>();
         var gaps = new ArrayList<HistoryGap>();
         var damaged = 0;
         var half = 0;
@@ -88,10 +88,10 @@ record HistoryFile(Path path) {
                 damaged += half;
                 half = 0;
                 try {
-                    switch (HistoryJson.entry(line)) {
+                    switch (HistoryJson.outline(line)) {
                         case HistoryEntry.Ended(long index, Operation operation) -> {
                             if (wanted.test(operation)) {
-                                operations.add(part.apply(operation));
+                                found.add(line);
                             }
                         }
                         case HistoryEntry.Missing(long index, HistoryGap gap) -> gaps.add(gap);
@@ -99,14 +99,24 @@ record HistoryFile(Path path) {
                 } catch (JacksonException e) {
                     half = 1; // of the last line, the rest may be on its way
                 }
-                if (operations.size() > count) {
-                    operations.removeFirst();
+                if (found.size() > count) {
+                    found.removeFirst();
                 }
             }
         } catch (NoSuchFileException deletedMeanwhile) {
             return new History(List.of(), List.of());
         } catch (IOException e) {
             return unreadable(path, e.toString());
+        }
+        var operations = new ArrayList<Operation>();
+        while (!found.isEmpty()) {
+            try {
+                if (HistoryJson.entry(found.removeFirst()) instanceof HistoryEntry.Ended ended) {
+                    operations.add(part.apply(ended.operation()));
+                }
+            } catch (JacksonException e) {
+                damaged++;
+            }
         }
         if (damaged > 0) {
             gaps.add(new HistoryGap(

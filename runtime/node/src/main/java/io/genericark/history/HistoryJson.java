@@ -6,10 +6,16 @@ import io.genericark.codec.MessageModule;
 import io.genericark.core.history.HistoryGap;
 import io.genericark.core.history.OpenOperations;
 import io.genericark.core.history.Operation;
+import io.genericark.core.history.Steps;
+import java.util.List;
 import java.util.UUID;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /**
  * The format of the history files: JSON, one document a line. The first line names the format and the log, every other one is an operation
@@ -25,7 +31,19 @@ final class HistoryJson {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
+    private static final JsonMapper WITHOUT_STEPS = MAPPER.rebuild()
+            .addModule(new SimpleModule("without-steps").addDeserializer(Steps.class, new SkippedSteps()))
+            .build();
+
     private HistoryJson() {}
+
+    private static final class SkippedSteps extends ValueDeserializer<Steps> {
+        @Override
+        public Steps deserialize(JsonParser parser, DeserializationContext context) {
+            parser.skipChildren();
+            return new Steps(List.of(), 0);
+        }
+    }
 
     /** The first line of a file. */
     record Header(String format, UUID log) {}
@@ -61,11 +79,20 @@ final class HistoryJson {
     }
 
     static HistoryEntry entry(String line) {
+        return entry(MAPPER, line);
+    }
+
+    /** An entry whose operation has no steps. To read those takes most of the time. */
+    static HistoryEntry outline(String line) {
+        return entry(WITHOUT_STEPS, line);
+    }
+
+    private static HistoryEntry entry(JsonMapper mapper, String line) {
         if (line.indexOf("\"gap\":") == line.indexOf(',') + 1) {
-            var gap = MAPPER.readValue(line, OfGap.class);
+            var gap = mapper.readValue(line, OfGap.class);
             return new HistoryEntry.Missing(gap.index(), gap.gap());
         }
-        var ended = MAPPER.readValue(line, OfOperation.class);
+        var ended = mapper.readValue(line, OfOperation.class);
         return new HistoryEntry.Ended(ended.index(), ended.operation());
     }
 

@@ -24,6 +24,7 @@ interface HistoryStore {
     /**
      * The latest of these operations, in the order in which they ended, and what cannot be read.
      *
+     * @param wanted may get an operation without its steps
      * @param part what to keep of each in memory
      */
     History find(Predicate<Operation> wanted, UnaryOperator<Operation> part, int count);

@@ -122,6 +122,18 @@ class HistoryFilesTest {
     }
 
     @Test
+    void onlyTheStepsOfTheOperationsThatAreFoundAreRead() throws IOException {
+        var entries = List.of(change("first"), change("second"));
+        files.append(LOG, List.copyOf(entries));
+        Files.writeString(newest(), Files.readString(newest()).replaceFirst("\"kept\":\\[", "$0[],"));
+
+        assertThat(files.find(_ -> true, UnaryOperator.identity(), 1))
+                .isEqualTo(new History(List.of(entries.getLast().operation()), List.of()));
+        assertThat(all().operations()).containsExactly(entries.getLast().operation());
+        assertThat(all().gaps()).hasSize(1);
+    }
+
+    @Test
     void bytesThatAreNoTextAreDamageToo() throws IOException {
         files.append(LOG, List.of(change("first")));
         Files.write(newest(), new byte[] {(byte) 0xff, (byte) 0xfe, 0, '\n'}, StandardOpenOption.APPEND);

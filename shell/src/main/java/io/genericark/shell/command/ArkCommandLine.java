@@ -43,7 +43,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.ParameterException;
@@ -92,15 +94,47 @@ public final class ArkCommandLine {
     /** Runs one command and returns its exit code. Builds only that command's grammar: the whole one takes longer than most commands. */
     public static int execute(Console console, Map<String, String> environment, List<String> words) {
         var localized = console.in(Language.of(environment));
-        return create(new Ark(localized, environment), localized, root -> GRAMMAR.addCommand(root, words))
+        return partial(() -> new Ark(localized, environment), localized, words).execute(words.toArray(String[]::new));
+    }
+
+    /** Runs a command for the web UI. {@code @FILE} arguments are not expanded, because it may not read such files. */
+    public static int execute(NodeAccess node, Console console, List<String> words) {
+        return partial(() -> new Ark(console, node), console, words)
+                .setExpandAtFiles(false)
                 .execute(words.toArray(String[]::new));
     }
 
-    /** Runs a command inside a node or for the web UI. {@code @FILE} arguments are not expanded, because neither may read such files. */
-    public static int execute(NodeAccess node, Console console, List<String> words) {
-        return create(new Ark(console, node), console, root -> GRAMMAR.addSubcommand(root, words))
-                .setExpandAtFiles(false)
+    /** Runs one of the {@link EverydayCommands} inside a node. Any other line gets only the exit code of a usage error. */
+    public static int executeIfEveryday(NodeAccess node, Console console, List<String> words) {
+        var line = create(new Ark(console, node), console, root -> GRAMMAR.addNamed(root, words));
+        var usual = line.getExecutionStrategy();
+        var code = line.setExpandAtFiles(false)
+                .setParameterExceptionHandler((_, _) -> Exit.USAGE.code())
+                .setExecutionStrategy(
+                        parsed -> EverydayCommands.isAllowed(parsed) ? usual.execute(parsed) : Exit.USAGE.code())
                 .execute(words.toArray(String[]::new));
+        // a newer client may know the topic or the number
+        return code == Exit.NOT_FOUND.code() && EverydayCommands.isLookup(words) ? Exit.USAGE.code() : code;
+    }
+
+    /** The grammar for these words. A usage error is explained with the whole one, because the advice may name any command. */
+    private static CommandLine partial(Supplier<Ark> ark, Console console, List<String> words) {
+        var line = create(ark.get(), console, root -> GRAMMAR.addNamed(root, words));
+        return line.setParameterExceptionHandler((e, args) -> {
+            var whole = create(ark.get(), console, GRAMMAR::addAll).setExpandAtFiles(line.isExpandAtFiles());
+            return whole.getParameterExceptionHandler()
+                    .handleParseException(usageError(whole, args).orElse(e), args);
+        });
+    }
+
+    /** Empty if the grammar accepts the words, and only their command has refused them. */
+    private static Optional<ParameterException> usageError(CommandLine grammar, String[] words) {
+        try {
+            grammar.parseArgs(words);
+            return Optional.empty();
+        } catch (ParameterException e) {
+            return Optional.of(e);
+        }
     }
 
     /**
@@ -122,7 +156,7 @@ public final class ArkCommandLine {
         return create(
                 new Ark(console, node, typed),
                 console,
-                before.isEmpty() ? GRAMMAR::addNames : root -> GRAMMAR.addSubcommand(root, before));
+                before.isEmpty() ? GRAMMAR::addNames : root -> GRAMMAR.addNamed(root, before));
     }
 
     /** Builds the command line for commands that ask this node, whatever their options say. */

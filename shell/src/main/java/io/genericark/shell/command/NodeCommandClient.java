@@ -23,7 +23,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Asks the node to run one of the {@link EverydayCommands}, and passes on its output. Starts neither picocli nor Jackson's
- * mapper. Change {@code ark.pl} with it.
+ * mapper. Change {@code ark.pl} with it. Only that client asks the node for help texts, too.
  */
 public final class NodeCommandClient {
     private static final Duration FIRST_REPLY_WITHIN = Duration.ofSeconds(60);
@@ -37,7 +37,7 @@ public final class NodeCommandClient {
 
     /** Returns the exit code; empty if nothing was printed or changed. Then the ordinary command has to run, which explains any failure. */
     public static OptionalInt run(Console console, Map<String, String> environment, List<String> words) {
-        if (!EverydayCommands.include(words)) {
+        if (!EverydayCommands.include(words) || EverydayCommands.isLookup(words)) {
             return OptionalInt.empty();
         }
         var named = EverydayCommands.socketAt(words);

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
 
 /** The part of the grammar that one line needs. Picocli takes longer to read a command's annotations than most commands take to run. */
 record PartialGrammar(List<Class<?>> commands) {
@@ -16,39 +18,72 @@ record PartialGrammar(List<Class<?>> commands) {
         commands.forEach(root::addSubcommand);
     }
 
-    /** Adds only the names and descriptions of all commands, which is enough to complete the first word. */
+    /** Adds the names and descriptions of the commands that are missing, which is enough to list them or to complete the first word. */
     void addNames(CommandLine root) {
         for (var command : commands) {
-            var spec = CommandSpec.create().name(annotation(command).name());
-            spec.usageMessage().description(annotation(command).description());
-            root.addSubcommand(spec);
+            var name = annotation(command).name();
+            if (!root.getSubcommands().containsKey(name)) {
+                var spec = CommandSpec.create().name(name);
+                spec.usageMessage().description(annotation(command).description());
+                root.addSubcommand(spec);
+            }
         }
-    }
-
-    /** The command that the words name, or else all. */
-    void addCommand(CommandLine root, List<String> words) {
-        name(words).stream()
-                .findFirst()
-                .flatMap(first -> named(first, commands.stream()))
-                .filter(command -> command != HelpCommand.class)
-                .ifPresentOrElse(root::addSubcommand, () -> addAll(root));
     }
 
     /**
-     * Adds the command that the words name. An everyday subcommand comes without its siblings, which only the advice after
-     * a usage error may need.
+     * Adds the command that the words name, or else all. A subcommand comes without its siblings, which only the advice after a
+     * usage error may need.
      */
-    void addSubcommand(CommandLine root, List<String> words) {
-        var name = name(words);
-        if (name.size() < 2 || !EverydayCommands.NAMES.contains(String.join(" ", name))) {
-            addCommand(root, words);
+    void addNamed(CommandLine root, List<String> words) {
+        var line = EverydayCommands.fromName(words);
+        // the file after an @ may hold the rest of the name
+        var name = line.stream().limit(3).anyMatch(word -> word.startsWith("@")) ? List.<String>of() : line;
+        var command = command(name, 0);
+        if (name.size() == 1 && EverydayCommands.HELP_OPTIONS.contains(name.getFirst())) {
+            addNames(root);
+        } else if (command.isEmpty()) {
+            addAll(root);
+        } else if (command.get() == HelpCommand.class) {
+            addHelp(root, name);
+        } else {
+            add(root, command.get(), name);
+        }
+    }
+
+    private void addHelp(CommandLine root, List<String> line) {
+        if (line.size() > 1 && line.get(1).startsWith("-")) {
+            addAll(root);
             return;
         }
-        Class<?> group = named(name.getFirst(), commands.stream()).orElseThrow();
+        root.addSubcommand(HelpCommand.class);
+        command(line, 1)
+                .filter(subject -> subject != HelpCommand.class)
+                .ifPresent(subject -> add(root, subject, line.subList(1, line.size())));
+        addNames(root);
+    }
+
+    private Optional<Class<?>> command(List<String> words, int index) {
+        return index < words.size() ? named(words.get(index), commands.stream()) : Optional.empty();
+    }
+
+    private static void add(CommandLine root, Class<?> group, List<String> words) {
         var members = Stream.<AnnotatedElement>concat(
                 Stream.of(annotation(group).subcommands()), Stream.of(group.getDeclaredMethods()));
-        root.addSubcommand(new CommandLine(bareSpec(group).name(name.getFirst()), root.getFactory())
-                .addSubcommand(named(name.getLast(), members).orElseThrow()));
+        var member = words.size() < 2 || passesOptionsOn(group)
+                ? Optional.<AnnotatedElement>empty()
+                : named(words.get(1), members);
+        if (member.isEmpty()) {
+            root.addSubcommand(group);
+        } else {
+            root.addSubcommand(new CommandLine(bareSpec(group).name(words.getFirst()), root.getFactory())
+                    .addSubcommand(member.get()));
+        }
+    }
+
+    private static boolean passesOptionsOn(Class<?> group) {
+        return Stream.of(group.getDeclaredFields())
+                .flatMap(field -> Stream.ofNullable(field.getAnnotation(Option.class)))
+                .anyMatch(option -> option.scope() == ScopeType.INHERIT);
     }
 
     private static CommandSpec bareSpec(Class<?> group) {
@@ -60,16 +95,6 @@ record PartialGrammar(List<Class<?>> commands) {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot create " + group, e);
         }
-    }
-
-    /** The words that may name a command and its subcommand. */
-    private static List<String> name(List<String> words) {
-        var name = words.stream()
-                .skip(words.indexOf("--socket") == 0 ? 2 : 0)
-                .limit(2)
-                .toList();
-        // the file after an @ may hold the rest of the name
-        return name.stream().anyMatch(word -> word.startsWith("@")) ? List.of() : name;
     }
 
     private static <T extends AnnotatedElement> Optional<T> named(String name, Stream<T> candidates) {

@@ -38,17 +38,25 @@ public record EachNode<T>(SortedMap<NodeId, T> answers, SortedMap<NodeId, Comman
         return this;
     }
 
-    /** Asks all nodes at once, and returns the answers that arrive within this time. */
-    static <T> Map<NodeId, T> askWithin(Duration longest, Collection<NodeId> nodes, Function<NodeId, T> question)
-            throws InterruptedException {
+    /** The answers to questions that are on their way. */
+    interface Answers<T> {
+        /** Returns those that have arrived when the time is over. */
+        Map<NodeId, T> await() throws InterruptedException;
+    }
+
+    /** Asks all nodes at once, which have this time from now to answer. */
+    static <T> Answers<T> askAhead(Duration longest, Collection<NodeId> nodes, Function<NodeId, T> question) {
         var answers = new ConcurrentHashMap<NodeId, T>();
         var end = System.nanoTime() + longest.toNanos();
-        for (var thread : start(nodes, question, answers, new ConcurrentHashMap<>())) {
-            if (!thread.join(Duration.ofNanos(end - System.nanoTime()))) {
-                thread.interrupt();
+        var threads = start(nodes, question, answers, new ConcurrentHashMap<>());
+        return () -> {
+            for (var thread : threads) {
+                if (!thread.join(Duration.ofNanos(end - System.nanoTime()))) {
+                    thread.interrupt();
+                }
             }
-        }
-        return Map.copyOf(answers);
+            return Map.copyOf(answers);
+        };
     }
 
     private static <T> List<Thread> start(

@@ -3,6 +3,7 @@ package io.genericark.shell.session;
 import io.genericark.admin.AdminClient;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
+import io.genericark.admin.Permission;
 import io.genericark.admin.ProtectionCache;
 import io.genericark.admin.UnreadableReplyException;
 import io.genericark.core.DurationText;
@@ -46,6 +47,14 @@ public final class NodeAccess {
         default boolean runsServices() {
             return true;
         }
+
+        /** The permission of the user, if it is not that of this process. */
+        default Optional<Permission> permission() {
+            return Optional.empty();
+        }
+
+        /** See {@link NodeAccess#requireClient}. */
+        default void requireClient() {}
     }
 
     private final Path socket;
@@ -105,10 +114,11 @@ public final class NodeAccess {
                 .filter(owner -> !owner.equals(snapshot.report().node()) && snapshot.isHeard(owner))
                 .collect(Collectors.toSet());
         var checked = new HashMap<Tag, Long>();
-        EachNode.askWithin(
+        EachNode.askAhead(
                         transport.patience(),
                         owners,
                         owner -> ofNode(new AdminRequest.Checks(owner), AdminReply.Checked.class))
+                .await()
                 .forEach((owner, answer) -> answer.resources().forEach((tag, local) -> {
                     if (local.checkedMillisAgo() >= 0
                             && state.resources().containsKey(tag)
@@ -119,12 +129,18 @@ public final class NodeAccess {
         return checked;
     }
 
-    /** The answer of another node; empty if it is silent or slow, or too old to know the request. */
-    <T extends AdminReply> Optional<T> ifPrompt(
-            ClusterSnapshot snapshot, AdminRequest.ToNode request, Class<T> expected) throws InterruptedException {
+    /** A question that is on its way to another node. */
+    interface Question<T> {
+        /** Waits for the answer; empty if that node is silent or slow, or too old to know the request. */
+        Optional<T> answer() throws InterruptedException;
+    }
+
+    /** Asks another node, and returns at once. */
+    <T extends AdminReply> Question<T> askAhead(
+            ClusterSnapshot snapshot, AdminRequest.ToNode request, Class<T> expected) {
         var heard = Stream.of(request.node()).filter(snapshot::isHeard).toList();
-        return EachNode.askWithin(transport.patience(), heard, _ -> ofNode(request, expected)).values().stream()
-                .findAny();
+        var answers = EachNode.askAhead(transport.patience(), heard, _ -> ofNode(request, expected));
+        return () -> answers.await().values().stream().findAny();
     }
 
     /** Whether the owner runs an action for the resource, or for one that needs it. Fails if an owner that is heard does not answer. */
@@ -177,6 +193,20 @@ public final class NodeAccess {
 
     public boolean runsServices() {
         return transport.runsServices();
+    }
+
+    /** What the user may request. */
+    public Permission permission() {
+        var ofCaller = transport.permission();
+        return ofCaller.isPresent() ? ofCaller.get() : Permission.ofThisProcess(socket);
+    }
+
+    /**
+     * Makes a node that runs this command hand it back to its client. For a command that is about to make several changes, and may wait
+     * or ask between them: after the first, a node can neither ask the user, nor tell what Ctrl-C has left undone.
+     */
+    public void requireClient() {
+        transport.requireClient();
     }
 
     public Path socket() {

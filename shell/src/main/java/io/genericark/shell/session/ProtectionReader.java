@@ -29,12 +29,12 @@ public record ProtectionReader(NodeAccess node) {
 
     private StandbyTrials trials(ClusterSnapshot snapshot, ProtectionRow service) throws InterruptedException {
         var standby = new NodeId(service.standby());
+        // the standby answers while this node searches its history
+        var rehearsals = node.askAhead(snapshot, new AdminRequest.Rehearsals(standby), AdminReply.Rehearsed.class);
+        var passed = node.askAhead(snapshot, new AdminRequest.PassedPreflights(standby), AdminReply.Preflighted.class);
         var history = node.history(new AdminRequest.Operations(service.service(), service.standby(), 0, OPERATIONS));
-        var rehearsed = node.ifPrompt(snapshot, new AdminRequest.Rehearsals(standby), AdminReply.Rehearsed.class)
-                .map(AdminReply.Rehearsed::resources);
-        var preflights = rehearsed.isEmpty()
-                ? Optional.<AdminReply.Preflighted>empty()
-                : node.ifPrompt(snapshot, new AdminRequest.PassedPreflights(standby), AdminReply.Preflighted.class);
+        var rehearsed = rehearsals.answer().map(AdminReply.Rehearsed::resources);
+        var preflights = passed.answer().filter(_ -> rehearsed.isPresent());
         return new StandbyTrials(
                 history.operations(),
                 rehearsed,

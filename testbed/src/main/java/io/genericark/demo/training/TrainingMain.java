@@ -52,7 +52,20 @@ public final class TrainingMain {
             kit list
             simulate lose node-a
             help
-            """;
+            version
+            resource create other --kit KIT
+            resource set other failures=2
+            resource delete other
+            node drain node-a --plan || true
+            logs
+            history report
+            doctor || true
+            cluster export > cluster.ark
+            cluster apply cluster.ark --plan
+            cluster backup cluster.backup
+            config check || true
+            kit lint KIT || true
+            """.replace("KIT", SampleKits.EXECUTABLE);
 
     private static final String IN_NODE = """
             status
@@ -60,8 +73,15 @@ public final class TrainingMain {
             why service
             resource list
             node list
+            resource create other --kit KIT
+            resource set other failures=2
+            resource delete other
+            node drain node-a --plan
+            kit list
+            logs
+            history
             switchover service --to node-b --yes
-            """;
+            """.replace("KIT", SampleKits.EXECUTABLE);
 
     private TrainingMain() {}
 
@@ -157,9 +177,11 @@ public final class TrainingMain {
         var script = Files.writeString(directory.resolve("script"), SHELL_SCRIPT);
         var options = ClassArchives.options(Role.SHELL, program.dist());
         var builder = new ProcessBuilder(program.command(options, SHELL, List.of("-f", script.toString())))
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("shell.out").toFile());
         builder.environment().put("ARK_SOCKET", socket.toString());
+        builder.environment().put("ARK_DMI_DIR", "/dev/null"); // so that doctor asks no metadata service
         builder.start().waitFor();
     }
 

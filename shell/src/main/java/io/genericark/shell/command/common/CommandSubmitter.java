@@ -69,7 +69,7 @@ public final class CommandSubmitter {
      * stopped or started a service.
      */
     public void requirePermitted(List<Command> commands) {
-        var permission = Permission.ofThisProcess(ark.node().socket());
+        var permission = ark.node().permission();
         if (permission == Permission.OPERATE
                 && !commands.stream()
                         .allMatch(each -> permission.covers(new AdminRequest.Submit(each, SUBMIT_MILLIS)))) {
@@ -81,6 +81,13 @@ public final class CommandSubmitter {
     public int now(Command command) {
         var answer = reviewAndSubmit(command);
         return finish("accepted", answer, sentence(answer));
+    }
+
+    /** Submits commands one by one, and prints each answer. They are reviewed as a whole, so that any question comes before the first. */
+    public int each(List<Command> commands) {
+        review(commands);
+        commands.forEach(afterReview(ark)::now);
+        return Exit.OK.code();
     }
 
     /** Submits an amendment that is done as soon as it is accepted. */
@@ -288,6 +295,9 @@ public final class CommandSubmitter {
     /** Starts again when the cluster refuses because a setting has changed since it was read. */
     private Answer amend(List<Amendment> amendments) throws InterruptedException {
         var entries = conditional(amendments);
+        if (entries.size() > 1) {
+            ark.node().requireClient();
+        }
         var answers = new ArrayList<Answer>();
         while (answers.size() < entries.size()) {
             var entry = entries.get(answers.size());
@@ -328,16 +338,23 @@ public final class CommandSubmitter {
 
     private SubmitResult submit(Command command) {
         // the owner's storage holds back writes until OutdateData is accepted, so nothing may delay it
-        if (reviews
-                && ark.node().runsServices()
-                && !(command instanceof Command.OutdateData)
-                && CommandValidation.problem(command).isEmpty()) {
-            var snapshot = ark.node().bareSnapshot();
-            if (snapshot.hasQuorum()) {
-                new Plans(ark).review(snapshot, Settings.parts(command));
-            }
+        if (!(command instanceof Command.OutdateData)) {
+            review(List.of(command));
         }
         return send(command);
+    }
+
+    private void review(List<Command> commands) {
+        if (reviews
+                && ark.node().runsServices()
+                && commands.stream()
+                        .allMatch(each -> CommandValidation.problem(each).isEmpty())) {
+            var snapshot = ark.node().bareSnapshot();
+            if (snapshot.hasQuorum()) {
+                var parts = commands.stream().flatMap(each -> Settings.parts(each).stream());
+                new Plans(ark).review(snapshot, parts.toList());
+            }
+        }
     }
 
     private SubmitResult send(Command command) {

@@ -110,6 +110,7 @@ public final class NodeCommand extends Subcommand {
             return planMaintenance(node, onOff, wait != null);
         }
         if (wait != null) {
+            ark().node().requireClient();
             var turn = new MaintenanceTurn(ark(), node, wait);
             return switch (onOff) {
                 case ON -> turn.begin();

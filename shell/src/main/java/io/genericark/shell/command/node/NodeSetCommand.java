@@ -7,6 +7,7 @@ import io.genericark.core.state.NodeAddress;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.session.Exit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -57,11 +58,11 @@ final class NodeSetCommand extends Subcommand implements Callable<Integer> {
                         node);
             }
         }
-        var submitter = submitter();
-        var movesNowhere = paths.isEmpty() && consensus.isEmpty();
-        var exit = movesNowhere && site.isPresent()
-                ? Exit.OK.code()
-                : submitter.now(new SetAddress(node, new NodeAddress(consensus, paths), new TreeMap<>()));
-        return site.isEmpty() ? exit : submitter.now(new SetSite(node, site.get()));
+        var commands = new ArrayList<io.genericark.core.command.Command>();
+        if (!paths.isEmpty() || !consensus.isEmpty() || site.isEmpty()) {
+            commands.add(new SetAddress(node, new NodeAddress(consensus, paths), new TreeMap<>()));
+        }
+        site.ifPresent(name -> commands.add(new SetSite(node, name)));
+        return submitter().each(commands);
     }
 }

@@ -83,6 +83,7 @@ final class ResourceDeleteCommand extends Subcommand implements Callable<Integer
     }
 
     private void await(GroupStop stop, List<Command> stops) throws InterruptedException {
+        ark().node().requireClient();
         var submitter = submitter();
         stops.subList(0, stops.size() - 1).forEach(submitter::quietly);
         try {

@@ -67,6 +67,7 @@ final class ResourceDependCommand extends Subcommand implements Callable<Integer
     }
 
     private void startChild(ClusterSnapshot before, NodeId owner) throws InterruptedException {
+        ark().node().requireClient();
         var submitter = submitter();
         try {
             submitter.quietly(new Command.Restore(child, owner), wait, now -> started(now, owner));

@@ -13,7 +13,6 @@ import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.ExtensionNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.command.syntax.Extensions;
-import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +50,7 @@ final class ResourceExtendCommand extends Subcommand implements Callable<Integer
             commands.add(new Extend(resource.tag(), node, priority));
         });
         Plans.requirePossible(snapshot, commands);
-        commands.forEach(submitter()::now);
-        return Exit.OK.code();
+        return submitter().each(commands);
     }
 
     /** The other members that are not extended to the node yet; they get the same priority, or the next one that is free. */

@@ -11,7 +11,6 @@ import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
-import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.List;
 import java.util.Objects;
@@ -47,8 +46,7 @@ final class ResourceUnextendCommand extends Subcommand implements Callable<Integ
             return submitter.unchanged("nothing of the hierarchy of " + tag + " is extended to " + node);
         }
         Plans.requirePossible(snapshot, commands);
-        commands.forEach(submitter::now);
-        return Exit.OK.code();
+        return submitter.each(commands);
     }
 
     private List<Command> members(ClusterSnapshot snapshot) {
