@@ -35,6 +35,8 @@ import java.util.stream.IntStream;
 /**
  * The CPU time of what an operator does with 30 and with 300 resources: the shell's work, and the log entries of one replica. The cluster is
  * in memory, so neither a JVM's start nor a kit hides how the work grows. Prints Markdown, and fails if the work grows too fast.
+ *
+ * <p>With the directory of a checkout as its argument, it prints the {@link CommandTimes} of that checkout instead.
  */
 public final class CommandScale implements NodeAccess.Transport {
     private static final int FEW = 10;
@@ -54,7 +56,11 @@ public final class CommandScale implements NodeAccess.Transport {
         NODES.forEach(node -> apply(new Command.Join(node, 1)));
     }
 
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws IOException, InterruptedException {
+        if (args.length > 0) {
+            CommandTimes.print(Path.of(args[0]).toRealPath());
+            return;
+        }
         var few = new ArrayList<Map<String, Long>>();
         var many = new ArrayList<Map<String, Long>>();
         for (var i = 0; i < TRIALS; i++) {
@@ -110,15 +116,20 @@ public final class CommandScale implements NodeAccess.Transport {
     /** Services of three resources, one after the other, as people write them. */
     private static String definition(int services) {
         return IntStream.range(0, services)
-                .mapToObj(i -> """
-                        resource create NAME-disk --kit kit
-                        resource create NAME-vip --kit kit
-                        resource create NAME-app --kit kit
-                        resource depend NAME-app NAME-disk
-                        resource depend NAME-app NAME-vip
-                        resource start NAME-app
-                        """.replace("NAME", "s" + i))
+                .mapToObj(i -> service("s" + i, "--kit kit"))
                 .collect(Collectors.joining());
+    }
+
+    /** @param options of each resource */
+    static String service(String name, String options) {
+        return """
+                resource create NAME-disk OPTIONS
+                resource create NAME-vip OPTIONS
+                resource create NAME-app OPTIONS
+                resource depend NAME-app NAME-disk
+                resource depend NAME-app NAME-vip
+                resource start NAME-app
+                """.replace("NAME", name).replace("OPTIONS", options);
     }
 
     /** Applies the reports of the nodes, until everything runs on this one. */
