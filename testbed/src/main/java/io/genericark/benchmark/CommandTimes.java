@@ -1,5 +1,7 @@
 package io.genericark.benchmark;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.genericark.core.NodeId;
 import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
@@ -54,7 +56,7 @@ final class CommandTimes {
     private final Path checkout;
     private final Path scratch;
     private final DemoCluster cluster;
-    private final Map<String, IOException> failures = new LinkedHashMap<>();
+    private final Set<String> failures = new HashSet<>();
 
     private CommandTimes(Path checkout, Path scratch, DemoCluster cluster) {
         this.checkout = checkout;
@@ -62,7 +64,7 @@ final class CommandTimes {
         this.cluster = cluster;
     }
 
-    /** Prints the table as Markdown, slowest first. Fails at the end if a command has failed. */
+    /** Prints the table as Markdown, slowest first, and its progress to standard error. Fails at the end if a command has failed. */
     static void print(Path checkout) throws IOException, InterruptedException {
         var training = new ProcessBuilder(checkout.resolve("ark").toString(), "__train").inheritIO();
         if (training.start().waitFor() != 0) {
@@ -118,14 +120,13 @@ final class CommandTimes {
         System.out.println();
         new TreeMap<>(TimedLines.UNTIMED)
                 .forEach((why, names) -> System.out.println("- Not timed: " + names + ". " + why + "."));
-        failures.forEach((label, e) -> System.err.println(label + ": " + e.getMessage()));
         if (!failures.isEmpty()) {
             throw new IOException(failures.size() + " rows have failed");
         }
     }
 
     private String cell(Map<String, Double> millis, String label) {
-        if (failures.containsKey(label)) {
+        if (failures.contains(label)) {
             return "failed";
         }
         return millis.containsKey(label) ? String.format(Locale.ROOT, "%,.0f", millis.get(label)) : "";
@@ -183,7 +184,8 @@ final class CommandTimes {
                 try {
                     step.action().run(directory);
                 } catch (IOException e) {
-                    failures.put(step.label(), e);
+                    System.err.println(step.label() + ": " + e.getMessage());
+                    failures.add(step.label());
                 }
                 var took = System.nanoTime() - began;
                 nanos.computeIfAbsent(step.label(), _ -> new ArrayList<>()).add(took);
@@ -194,6 +196,7 @@ final class CommandTimes {
         nanos.forEach((label, all) -> medians.put(
                 label,
                 Samples.of(all.stream().mapToLong(Long::longValue).toArray()).millis(0.5)));
+        medians.forEach((label, millis) -> System.err.printf(Locale.ROOT, "%,8.0f ms  %s%n", millis, label));
         return medians;
     }
 

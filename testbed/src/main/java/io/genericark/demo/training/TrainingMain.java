@@ -64,7 +64,6 @@ public final class TrainingMain {
             cluster apply cluster.ark --plan
             cluster backup cluster.backup
             config check || true
-            kit lint KIT || true
             """.replace("KIT", SampleKits.EXECUTABLE);
 
     private static final String IN_NODE = """
