@@ -87,6 +87,7 @@ final class TimedLines {
             node set node-c site=tokyo ; node set node-c site=
             drill run app --at +30m --yes --no-wait ; drill report ; drill cancel
             secret set db --file secret.txt ; secret delete db --yes
+            service rename web shop
             kit push marker ; kit unpush marker
             """);
 

@@ -69,6 +69,7 @@ public final class EverydayCommands {
             "cluster maintenance",
             "cluster export",
             "vip list",
+            "service rename",
             "config show");
 
     /** Commands that print only what the program contains. */
