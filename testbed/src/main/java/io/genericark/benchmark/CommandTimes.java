@@ -1,7 +1,5 @@
 package io.genericark.benchmark;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.genericark.core.NodeId;
 import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
@@ -15,10 +13,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
