@@ -1,5 +1,7 @@
 package io.genericark.shell;
 
+import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.AdminReply;
@@ -115,24 +117,53 @@ class DefinitionCommandsTest {
                 resource create mail --kit web.sh \\
                   --id 'm 1' \\
                   --extend node-a:1,node-b:2 \\
-                  --param port=secret:mail-port \\
-                  --policy restore-timeout=20s --policy remove-timeout=5s --policy check-timeout=2s --policy recover-timeout=20s --policy release=0s
+                  --param port=secret:mail-port
                 resource create vip --kit ec2-routetable \\
                   --extend node-a:1,node-b:2 \\
-                  --param vip=10.99.0.10 \\
-                  --policy restore-timeout=10s --policy remove-timeout=10s --policy check-timeout=5s --policy recover-timeout=10s --policy release=0s
+                  --param vip=10.99.0.10
                 resource create web --kit web.sh \\
                   --extend node-a:1,node-b:2 \\
                   --param $'greeting=it\\'s 100% \\\\ $HOME #1\\n日本語 "|"' \\
                   --param port=80 \\
                   --param node-b/greeting=hi \\
-                  --policy restore-timeout=20s --policy remove-timeout=5s --policy check-timeout=2s --policy recover-timeout=20s --policy release=0s \\
                   --policy failures=3
                 resource depend web vip
                 resource start web --no-wait
                 resource stop mail
                 resource maintenance mail on
                 """, ""));
+    }
+
+    @Test
+    void anExportHasOnlyTheChosenTimeoutsAndABackupAll() throws IOException {
+        ok("resource", "create", "web", "--kit", "web.sh", "port=80", "remove-timeout=60s");
+        var backup = dir.resolve("all.backup");
+        ok("cluster", "backup", backup.toString());
+
+        assertThat(ark("cluster", "export").out()).contains("remove-timeout=60s").containsOnlyOnce("--policy");
+        assertThat(Files.readString(backup)).contains("remove-timeout=60s", "restore-timeout=20s", "release=0s");
+    }
+
+    @Test
+    void aNodeThatLacksAKitKeepsTheTimeoutsThatAFileLeavesOut() throws IOException {
+        var slow = Policy.DEFAULT.withRestoreTimeoutMillis(777_000).withReleaseMillis(9_000);
+        cluster.submit(new Command.CreateResource(Resource.of(new Tag("a"), "gone", "a", new TreeMap<>())));
+        cluster.submit(new Command.CreateResource(
+                Resource.of(new Tag("b"), "gone", "b", new TreeMap<>()).withPolicy(slow)));
+        var file = Files.writeString(dir.resolve("c.ark"), "resource create a --kit gone\nresource create b --kit gone\n");
+
+        assertThat(ark("cluster", "export").out()).contains("restore-timeout=777s");
+        assertThat(ark("cluster", "apply", file.toString(), "--plan").out()).startsWith("nothing to do");
+    }
+
+    @Test
+    void anAbsurdlyLongLineIsRefusedInFewWords() throws IOException {
+        var file = Files.writeString(dir.resolve("c.ark"), "resource create web --kit web.sh" + " a=“b".repeat(1_000_000));
+
+        var ran = ark("cluster", "apply", file.toString());
+
+        assertThat(ran.code()).isEqualTo(Exit.USAGE.code());
+        assertThat(ran.err()).contains("c.ark:1: the command is too long").hasSizeLessThan(1_000);
     }
 
     @Test

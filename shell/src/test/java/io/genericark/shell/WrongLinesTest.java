@@ -23,7 +23,7 @@ class WrongLinesTest extends WithWebService {
                 resource create c --kit web.sh port=80 --policy patience=3
                 resource create good --kit web.sh port=80
                 resource create d --kit web.sh port=80 --extend node-x:1
-                resource create e --kit web.sh 'port=80
+                resource create e --kit web.sh port=80 greeting=it's
                 status
                 resource create f --kit nothing
                 resource depend good missing || true
@@ -42,7 +42,7 @@ class WrongLinesTest extends WithWebService {
         var ran = apply("""
                 resource create --kit nothing a
                 resource craete b --kit web.sh port=80 --extend node-b:1
-                resource create c --kit web.sh port=80 --extend node-b:1 greeting='hi
+                resource create c --kit web.sh port=80 --extend node-b:1 greeting=it's
                 resource create top --kit web.sh port=80 --extend node-b:1
                 resource set a size=3 --policy failures=2
                 resource unset b greeting

@@ -1,5 +1,7 @@
 package io.genericark.testbed;
 
+import io.genericark.shell.backup.UnreadableBackupException;
+import io.genericark.shell.backup.BackupText;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -133,7 +135,7 @@ final class ReleasedCluster implements AutoCloseable {
         return JsonMapper.shared().readTree(Files.readString(file("json/" + name + ".json")));
     }
 
-    /** Each node exports what the release exported, in today's spelling. */
+    /** Each node has the definition that the release exported, in today's spelling. */
     void assertHasTheDefinition() throws IOException {
         assertHasTheDefinition(_ -> true);
     }
@@ -147,8 +149,17 @@ final class ReleasedCluster implements AutoCloseable {
         for (var node : nodes) {
             eventually()
                     .untilAsserted(() ->
-                            assertThat(commands(node.ark("cluster", "export"))).isEqualTo(exported));
+                            assertThat(commands(definitionOf(node))).isEqualTo(exported));
         }
+    }
+
+    /** The definition in a new backup, which has even the timeouts that an export leaves out. */
+    private String definitionOf(TestNode node) throws IOException, UnreadableBackupException {
+        var backup = root.resolve("today.backup");
+        Files.deleteIfExists(backup);
+        assertThat(node.ark("cluster", "backup", backup.toString())).contains("wrote");
+        return String.join(
+                "\n", BackupText.parse(Files.readString(backup), backup.toString()).definition());
     }
 
     /** One command a line, without comments. */

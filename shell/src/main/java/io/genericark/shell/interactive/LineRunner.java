@@ -108,6 +108,7 @@ public final class LineRunner {
         List<Filter> filters;
         Optional<Redirection> redirection;
         try {
+            Words.requireWithinLimit(line);
             redirection = Redirection.of(text);
             parts = Pipes.split(
                     Words.of(Pipes.spaced(redirection.map(Redirection::command).orElse(line))));

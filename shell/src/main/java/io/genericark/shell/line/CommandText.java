@@ -12,7 +12,7 @@ final class CommandText {
     enum Ending {
         /** The line has words, and ends the command. */
         COMPLETE,
-        /** The line ends with a backslash, so the command continues. */
+        /** The line ends with a backslash or inside quotes, so the command continues. */
         CONTINUED,
         /** The line is blank, or only a comment. */
         EMPTY
@@ -40,6 +40,10 @@ final class CommandText {
     private final StringBuilder text = new StringBuilder();
     private int wordStart;
     private @Nullable Quote quote;
+
+    /** Only the quotes of a whole word or value span lines. Otherwise two stray apostrophes would silently swallow the commands between them. */
+    private boolean quotesValue;
+
     private boolean hasPrompt;
     private boolean isSeparatedByNoBreakSpaces;
 
@@ -50,6 +54,10 @@ final class CommandText {
 
     Ending append(String line) {
         var before = text.length();
+        if (before + line.length() > Words.MOST_CHARACTERS) {
+            text.append(line); // unread, because Words refuses it
+            return Ending.COMPLETE;
+        }
         for (var at = afterPrompt(line); at < line.length(); at++) {
             var next = line.charAt(at);
             if (next == '\\') {
@@ -66,6 +74,7 @@ final class CommandText {
                 quote = next == quote.closing() ? null : quote;
             } else if (Quote.at(line, at).isPresent()) {
                 quote = Quote.at(line, at).orElseThrow();
+                quotesValue = isBetweenWords() || text.charAt(text.length() - 1) == '=';
                 text.append(quote.opening());
                 at += quote.opening().length() - 1;
             } else if (next == '#' && isBetweenWords() && !isFreeText()) {
@@ -76,6 +85,10 @@ final class CommandText {
             } else {
                 appendUnquoted(line, at);
             }
+        }
+        if (quote != null && quotesValue) {
+            text.append('\n');
+            return Ending.CONTINUED;
         }
         return text.substring(before).isBlank() ? Ending.EMPTY : Ending.COMPLETE;
     }
@@ -125,7 +138,7 @@ final class CommandText {
     }
 
     boolean isBlank() {
-        return toString().isBlank();
+        return text.chars().allMatch(Character::isWhitespace);
     }
 
     @Override

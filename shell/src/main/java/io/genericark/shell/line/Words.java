@@ -13,7 +13,7 @@ public final class Words {
     private static final char ESCAPE = '\u001B';
 
     /** Both limits are above the export of the largest resource, even if each of its bytes needs an escape. */
-    private static final int MOST_CHARACTERS = 1 << 20;
+    static final int MOST_CHARACTERS = 1 << 20;
 
     private static final int MOST_WORDS = 10_000;
 
@@ -38,9 +38,7 @@ public final class Words {
      * @throws IllegalArgumentException when the line cannot be read; the message says why
      */
     public static List<String> of(String line) {
-        if (line.length() > MOST_CHARACTERS) {
-            throw tooLong();
-        }
+        requireWithinLimit(line);
         var words = new ArrayList<String>();
         var scanner = new WordScanner(line);
         for (var word = scanner.next(); word.isPresent(); word = scanner.next()) {
@@ -52,6 +50,13 @@ public final class Words {
         requirePlainNames(words);
         var own = withoutProgram(words);
         return own.isEmpty() ? words : own;
+    }
+
+    /** Throws an {@link IllegalArgumentException} for a line that is too long to be looked at. */
+    public static void requireWithinLimit(String line) {
+        if (line.length() > MOST_CHARACTERS) {
+            throw tooLong();
+        }
     }
 
     private static IllegalArgumentException tooLong() {

@@ -48,6 +48,16 @@ class WordsTest {
     }
 
     @Test
+    void aQuotedValueSpansLines() {
+        assertThat(argumentsIn("rules=\"a b\n\n# c\" 'd\n e'\nnext")).containsExactly("rules=a b\n\n# c", "d\n e");
+    }
+
+    @Test
+    void twoStrayApostrophesSwallowNoCommand() {
+        assertThatThrownBy(() -> argumentsIn("a=it's\nset b=isn't")).hasMessage("unclosed quote");
+    }
+
+    @Test
     void bytesThatAreNoTextAreRefused() {
         assertThatThrownBy(() -> argumentsIn("$'caf\\xe9'")).hasMessageContaining("are not UTF-8");
     }

@@ -67,7 +67,7 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
     public Integer call() throws InterruptedException {
         var snapshot = snapshot();
         Plans.requireQuorum(snapshot);
-        var kits = new InMemoryKits(ark().node(), kits(snapshot));
+        var kits = InMemoryKits.of(ark().node(), snapshot.state().resources());
         var warnings = new ArrayList<Message>();
         Definition wanted;
         try (var progress = new SlowProgress(ark().console())) {
@@ -127,11 +127,6 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
             throw Exit.REFUSED.failure(
                     "the cluster has changed since this plan was made. Nothing was done. Next: {}", again());
         }
-    }
-
-    /** The kits of the existing resources, which count as valid even if this node lacks them. */
-    private static Set<String> kits(ClusterSnapshot snapshot) {
-        return snapshot.state().resources().values().stream().map(Resource::kit).collect(Collectors.toSet());
     }
 
     private String again() {

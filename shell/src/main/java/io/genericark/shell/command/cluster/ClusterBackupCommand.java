@@ -106,7 +106,7 @@ final class ClusterBackupCommand extends Subcommand implements Callable<Integer>
                         .toString(),
                 Version.TEXT,
                 nodes,
-                ClusterExportCommand.text(definition, DefinitionText.commands(definition))
+                ClusterExportCommand.text(definition)
                         .lines()
                         .toList(),
                 kits,

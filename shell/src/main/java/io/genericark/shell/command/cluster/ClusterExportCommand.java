@@ -1,5 +1,10 @@
 package io.genericark.shell.command.cluster;
 
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.core.resource.Resource;
+import io.genericark.admin.AdminReply.Kit;
+import java.util.HashMap;
+import java.util.Map;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.definition.Definition;
@@ -30,14 +35,15 @@ public final class ClusterExportCommand extends Subcommand implements Callable<I
         var snapshot = snapshot();
         var definition = Definition.of(snapshot.state());
         var exit = stale.check(ark(), snapshot);
+        var commands = DefinitionText.commands(definition, kits(definition));
         print(
-                () -> text(definition),
+                () -> text(definition, commands),
                 () -> Json.document(
                         "ark.cluster-export/1",
                         snapshot,
                         "definition",
                         new Exported(
-                                DefinitionText.commands(definition),
+                                commands,
                                 DefinitionSecrets.of(definition).named().keySet())),
                 () -> definition.resources().keySet().stream()
                         .map(Object::toString)
@@ -45,12 +51,28 @@ public final class ClusterExportCommand extends Subcommand implements Callable<I
         return exit.code();
     }
 
-    /** The definition as a file. */
-    public static String text(Definition definition) {
-        return text(definition, DefinitionText.commands(definition));
+    /** The kits that this node can describe now. Resources of the others are exported with all their timeouts, which is as true. */
+    private Map<String, Kit> kits(Definition definition) {
+        var names = definition.resources().values().stream().map(Resource::kit).distinct().toList();
+        var kits = new HashMap<String, Kit>();
+        try {
+            for (var name : names) {
+                if (!kits.containsKey(name)) {
+                    ark().node().kitsFor(name).kits().forEach(kit -> kits.put(kit.name(), kit));
+                }
+            }
+        } catch (CommandFailure e) {
+            printErr("note: the export includes default timeouts, because the kits are not available: {}", e.message());
+        }
+        return kits;
     }
 
-    static String text(Definition definition, List<String> commands) {
+    /** The definition as a file that has the same meaning whatever defaults its kits have. */
+    public static String text(Definition definition) {
+        return text(definition, DefinitionText.commands(definition, Map.of()));
+    }
+
+    private static String text(Definition definition, List<String> commands) {
         var lines = new ArrayList<String>();
         DefinitionSecrets.of(definition).sentences().forEach(note -> lines.add("# " + note.replaceAll("\\R", " ")));
         lines.addAll(commands);

@@ -31,6 +31,9 @@ public final class DefinitionFile {
     private static final String ANYWAY = "|| true";
     private static final String NO_WAIT = "--no-wait";
 
+    /** How many characters of an unreadable line are searched for the resource that it is about. */
+    private static final int ROUGHLY_READ = 2_000;
+
     /** The commands that define something, by the command that they belong to. */
     private static final Map<String, Set<String>> DEFINING = Map.of(
             "resource",
@@ -99,14 +102,15 @@ public final class DefinitionFile {
             Consumer<Message> warn,
             Consumer<Message> progress) {
         var text = text(file);
-        for (var line : ScriptLines.of(text)) {
+        var lines = ScriptLines.of(text);
+        for (var line : lines) {
             TypingSlips.of(roughWords(line))
                     .forEach(slip ->
                             warn.accept(Message.of("warning: {}", Message.of("{}:{}: {}", file, line.number(), slip))));
         }
         if (!text.startsWith(ClusterExportCommand.HEADING.strip())) {
             return of(
-                    ScriptLines.of(text),
+                    lines,
                     file.toString(),
                     new InMemoryCluster(snapshot, kits),
                     kits,
@@ -206,7 +210,8 @@ public final class DefinitionFile {
         try {
             return words(line.text());
         } catch (IllegalArgumentException e) {
-            return List.of(line.text().strip().split("\\s+", -1));
+            var beginning = line.text().substring(0, Math.min(line.text().length(), ROUGHLY_READ));
+            return List.of(beginning.strip().split("\\s+", -1));
         }
     }
 

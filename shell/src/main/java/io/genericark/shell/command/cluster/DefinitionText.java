@@ -1,5 +1,9 @@
 package io.genericark.shell.command.cluster;
 
+import io.genericark.admin.AdminReply.Kit;
+import io.genericark.shell.command.common.NodeParameters;
+import io.genericark.shell.command.common.KitTimeouts;
+import java.util.Optional;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.CreateResource;
@@ -32,15 +36,21 @@ import java.util.stream.Collectors;
  */
 final class DefinitionText {
     private final Definition definition;
+    private final Map<String, Kit> kits;
     private final List<String> commands = new ArrayList<>();
 
-    private DefinitionText(Definition definition) {
+    private DefinitionText(Definition definition, Map<String, Kit> kits) {
         this.definition = definition;
+        this.kits = kits;
     }
 
-    /** The commands; one may have several lines, and comments before it. */
-    static List<String> commands(Definition definition) {
-        return new DefinitionText(definition).write();
+    /**
+     * The commands; one may have several lines, and comments before it.
+     *
+     * @param kits by name: those whose default timeouts are left out
+     */
+    static List<String> commands(Definition definition, Map<String, Kit> kits) {
+        return new DefinitionText(definition, kits).write();
     }
 
     private List<String> write() {
@@ -130,8 +140,11 @@ final class DefinitionText {
         resource.nodeParameters()
                 .forEach((node, own) -> own.forEach(
                         (name, value) -> command.next().option("--param", node + "/" + name + "=" + value)));
-        command.next();
-        PolicyTable.RESOURCE.fromKit(resource.policy()).forEach(policy -> command.option("--policy", policy));
+        var ofKit = Optional.ofNullable(kits.get(resource.kit()))
+                .map(kit -> new KitTimeouts(kit, NodeParameters.of(resource)).defaultPolicy());
+        PolicyTable.RESOURCE
+                .fromKit(resource.policy(), ofKit)
+                .forEach(policy -> command.next().option("--policy", policy));
         PolicyTable.RESOURCE
                 .changed(resource.policy())
                 .forEach(policy -> command.next().option("--policy", policy));

@@ -1,5 +1,9 @@
 package io.genericark.shell.command.cluster;
 
+import io.genericark.core.Tag;
+import io.genericark.core.resource.Resource;
+import java.util.stream.Collectors;
+import java.util.Comparator;
 import io.genericark.admin.AdminReply.Kit;
 import io.genericark.admin.AdminReply.KitList;
 import io.genericark.admin.AdminReply.Parameter;
@@ -30,6 +34,7 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
 
     private final NodeAccess node;
     private final Set<String> trusted;
+    private final Map<Tag, Resource> existing;
     private final Map<String, Kit> answered = new HashMap<>();
     private final Map<String, KitList> byName = new HashMap<>();
     private @Nullable KitList ofTheNode;
@@ -37,8 +42,22 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
 
     /** @param trusted the names of kits that the node need not have */
     InMemoryKits(NodeAccess node, Set<String> trusted) {
+        this(node, trusted, Map.of());
+    }
+
+    private InMemoryKits(NodeAccess node, Set<String> trusted, Map<Tag, Resource> existing) {
         this.node = node;
         this.trusted = Set.copyOf(trusted);
+        this.existing = existing;
+    }
+
+    /**
+     * The kits of the node and of the existing resources. The default timeouts of a kit that the node lacks are unknown, so a resource
+     * keeps those that the file leaves out.
+     */
+    static InMemoryKits of(NodeAccess node, Map<Tag, Resource> existing) {
+        return new InMemoryKits(
+                node, existing.values().stream().map(Resource::kit).collect(Collectors.toSet()), existing);
     }
 
     /** Sets the words of the command that will ask for kits next. */
@@ -112,7 +131,11 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
                 .distinct()
                 .map(parameter -> new Parameter(parameter, "TEXT", false, "", ""))
                 .toList();
-        var policy = Policy.DEFAULT;
+        var policy = existing.values().stream()
+                .filter(resource -> resource.kit().equals(name))
+                .max(Comparator.comparing(resource -> command.indexOf(resource.tag().value()) == 2))
+                .map(Resource::policy)
+                .orElse(Policy.DEFAULT);
         return new Kit(
                 name,
                 "",
@@ -125,6 +148,6 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
                 policy.removeTimeoutMillis(),
                 policy.checkTimeoutMillis(),
                 policy.recoverTimeoutMillis(),
-                0);
+                policy.releaseMillis());
     }
 }

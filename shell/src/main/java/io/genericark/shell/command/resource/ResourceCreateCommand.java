@@ -1,5 +1,6 @@
 package io.genericark.shell.command.resource;
 
+import io.genericark.shell.command.common.KitTimeouts;
 import io.genericark.admin.AdminReply;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;

@@ -1,5 +1,6 @@
 package io.genericark.shell.command.resource;
 
+import io.genericark.shell.command.common.KitTimeouts;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.UnsetParameters;

@@ -1,5 +1,6 @@
 package io.genericark.shell.command.syntax;
 
+import java.util.Optional;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.LinkedHashMap;
@@ -93,10 +94,15 @@ public record PolicyGroup<R>(R defaults, List<Row<R, ?>> rows) {
         return texts;
     }
 
-    /** The policies whose default depends on the kit, as {@code NAME=VALUE}. */
-    public List<String> fromKit(R stored) {
+    /**
+     * The policies whose default depends on the kit, as {@code NAME=VALUE}, unless they have that default.
+     *
+     * @param ofKit the kit's defaults; without them, no policy is left out
+     */
+    public List<String> fromKit(R stored, Optional<R> ofKit) {
         return rows.stream()
                 .filter(row -> row.origin() == Default.FROM_KIT)
+                .filter(row -> !ofKit.map(row::text).equals(Optional.of(row.text(stored))))
                 .map(row -> row.name() + "=" + row.text(stored))
                 .toList();
     }

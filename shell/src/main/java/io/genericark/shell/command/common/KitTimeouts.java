@@ -1,14 +1,13 @@
-package io.genericark.shell.command.resource;
+package io.genericark.shell.command.common;
 
 import io.genericark.admin.AdminReply.Kit;
 import io.genericark.core.resource.Policy;
 import io.genericark.kitclient.protocol.StartDelay;
-import io.genericark.shell.command.common.NodeParameters;
 
 /** The timeouts that a kit proposes for a resource with these parameters. Pure. */
-record KitTimeouts(Kit kit, NodeParameters given) {
+public record KitTimeouts(Kit kit, NodeParameters given) {
 
-    Policy defaultPolicy() {
+    public Policy defaultPolicy() {
         return coveringDelay(Policy.DEFAULT
                 .withRestoreTimeoutMillis(kit.restoreTimeoutMillis())
                 .withRemoveTimeoutMillis(kit.removeTimeoutMillis())
@@ -18,7 +17,7 @@ record KitTimeouts(Kit kit, NodeParameters given) {
     }
 
     /** Raises the timeouts of restore and recover to those of the kit plus the longest start delay, if one is given. */
-    Policy coveringDelay(Policy policy) {
+    public Policy coveringDelay(Policy policy) {
         var delay = delayMillis();
         if (delay == 0) {
             return policy;
