@@ -8,6 +8,7 @@ import io.genericark.core.drill.Drills;
 import io.genericark.core.history.OpenOperations;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
+import io.genericark.core.history.OperationResult;
 import io.genericark.core.kit.ClusterKits;
 import io.genericark.core.kit.KitReport;
 import io.genericark.core.kit.KitVersion;
@@ -176,7 +177,11 @@ public final class FormatLevels {
             PlannedMove.Kind.RESTART,
             9,
             OperationKind.UNREACHABLE,
-            10);
+            10,
+            OperationResult.STOPPED,
+            11,
+            OperationResult.OVERTAKEN,
+            11);
 
     /**
      * A property that was added to a record.

@@ -1,7 +1,5 @@
 package io.genericark.shell;
 
-import io.genericark.core.resource.Resource;
-import io.genericark.core.resource.Policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.AdminReply;
@@ -10,6 +8,8 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Dependency;
+import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Resource;
 import io.genericark.core.state.FencingMode;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.shell.backup.Backup;
@@ -140,7 +140,9 @@ class DefinitionCommandsTest {
         var backup = dir.resolve("all.backup");
         ok("cluster", "backup", backup.toString());
 
-        assertThat(ark("cluster", "export").out()).contains("remove-timeout=60s").containsOnlyOnce("--policy");
+        assertThat(ark("cluster", "export").out())
+                .contains("remove-timeout=60s")
+                .containsOnlyOnce("--policy");
         assertThat(Files.readString(backup)).contains("remove-timeout=60s", "restore-timeout=20s", "release=0s");
     }
 
@@ -150,7 +152,8 @@ class DefinitionCommandsTest {
         cluster.submit(new Command.CreateResource(Resource.of(new Tag("a"), "gone", "a", new TreeMap<>())));
         cluster.submit(new Command.CreateResource(
                 Resource.of(new Tag("b"), "gone", "b", new TreeMap<>()).withPolicy(slow)));
-        var file = Files.writeString(dir.resolve("c.ark"), "resource create a --kit gone\nresource create b --kit gone\n");
+        var file =
+                Files.writeString(dir.resolve("c.ark"), "resource create a --kit gone\nresource create b --kit gone\n");
 
         assertThat(ark("cluster", "export").out()).contains("restore-timeout=777s");
         assertThat(ark("cluster", "apply", file.toString(), "--plan").out()).startsWith("nothing to do");
@@ -158,7 +161,8 @@ class DefinitionCommandsTest {
 
     @Test
     void anAbsurdlyLongLineIsRefusedInFewWords() throws IOException {
-        var file = Files.writeString(dir.resolve("c.ark"), "resource create web --kit web.sh" + " a=“b".repeat(1_000_000));
+        var file =
+                Files.writeString(dir.resolve("c.ark"), "resource create web --kit web.sh" + " a=“b".repeat(1_000_000));
 
         var ran = ark("cluster", "apply", file.toString());
 

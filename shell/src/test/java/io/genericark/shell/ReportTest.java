@@ -1,23 +1,33 @@
 package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.genericark.admin.ProtectionPeriod;
+import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
+import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.history.OperationResult;
+import io.genericark.core.history.Steps;
 import io.genericark.rehearsal.RehearsalDay;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.ReportText;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.MonthReport;
+import io.genericark.shell.view.MonthReport.KnownHistory;
+import io.genericark.shell.view.MonthReport.Service;
 import io.genericark.shell.view.ProtectionTime;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,10 +52,101 @@ class ReportTest extends WithWebService {
                 new ClusterSnapshot(seen.state(), seen.report(), SECOND_OF_DECEMBER),
                 month,
                 ZoneOffset.UTC,
-                HistoryStory.operations(),
+                known(story()),
                 Map.of(Scene.A, days),
                 List.of(),
                 caveats);
+    }
+
+    /** The story, in which the other resources of web's service are created a minute after web. */
+    private static List<Operation> story() {
+        var all = new ArrayList<>(HistoryStory.operations());
+        for (var tag : List.of("pg", "vip", "data-disk")) {
+            var created = Message.of(MessageId.RESOURCE_CREATED, tag, "kit");
+            var step = new ClusterEvent(6, HistoryStory.START_MILLIS + 120_200, Severity.INFO, tag, created, "alice");
+            all.add(first(OperationKind.CHANGE).withSteps(new Steps(List.of(step), 0)));
+        }
+        return all;
+    }
+
+    private static KnownHistory known(List<Operation> operations) {
+        return new KnownHistory(operations, 0);
+    }
+
+    private static MonthReport november(List<Operation> operations, long knownSinceMillis) {
+        var seen = Scene.IN_SERVICE.snapshot();
+        return MonthReport.of(
+                new ClusterSnapshot(seen.state(), seen.report(), SECOND_OF_DECEMBER),
+                NOVEMBER,
+                ZoneOffset.UTC,
+                new KnownHistory(operations, knownSinceMillis),
+                Map.of(),
+                List.of(),
+                List.of());
+    }
+
+    private record Figures(
+            String name, int failovers, int recoveries, int switchovers, long down, long downAtLeast, long planned) {}
+
+    private static List<Figures> figures(MonthReport report) {
+        return report.services().stream()
+                .map(each -> new Figures(
+                        each.name(),
+                        each.failovers(),
+                        each.recoveries(),
+                        each.switchovers(),
+                        each.unplannedMillis(),
+                        each.unplannedAtLeastMillis(),
+                        each.plannedMillis()))
+                .toList();
+    }
+
+    private static Operation first(OperationKind kind) {
+        return HistoryStory.operations().stream()
+                .filter(operation -> operation.kind() == kind)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The story creates web 6 days and 7:58:59.8 hours before December, and it is down for the last 5 days and 6:47:11 hours. */
+    @Test
+    void theAvailabilityCountsFromTheCreationOfTheService() {
+        var report = november(story().stream().map(Operation::brief).toList(), 0);
+
+        assertThat(report.services())
+                .extracting(Service::name, Service::existedMillis, Service::availablePercent)
+                .containsExactly(
+                        tuple("mail", Duration.ofDays(30).toMillis(), new BigDecimal("100.000")),
+                        tuple("web", 547_139_800L, new BigDecimal("16.576")));
+        assertThat(new ReportText(report, Page.PLAIN, ZoneOffset.UTC).text())
+                .contains("16.576%", "not in service on any node; restore of web failed on node-a: nginx: [emerg]");
+    }
+
+    @Test
+    void aMonthBeforeTheServiceOrBeforeTheHistoryHasNoAvailability() {
+        assertThat(report(NOVEMBER.minusMonths(1), List.of()).services())
+                .extracting(Service::name, Service::availablePercent)
+                .contains(tuple("web", null));
+        assertThat(november(List.of(), SECOND_OF_DECEMBER).services())
+                .extracting(Service::availablePercent)
+                .containsOnlyNulls();
+    }
+
+    @Test
+    void theShortestDowntimeIsLessThanFullAvailability() {
+        assertThat(november(List.of(first(OperationKind.SWITCHOVER)), 0).services())
+                .extracting(Service::name, Service::availablePercent)
+                .contains(tuple("web", new BigDecimal("99.999")));
+    }
+
+    @Test
+    void aMoveIsAnOutageFromItsFirstFailure() {
+        var move = first(OperationKind.SWITCHOVER);
+        var failed = Message.of(MessageId.GIVEN_UP, "restore", WEB, Scene.A, "port 80 is taken");
+        var failure = new ClusterEvent(1, move.atMillis() + 1_000, Severity.ERROR, "web", failed, "");
+        var failing = move.withSteps(new Steps(List.of(failure), 0)).withEndMillis(move.atMillis() + 61_000);
+
+        assertThat(figures(november(List.of(failing), 0))).contains(new Figures("web", 0, 0, 1, 60_000, 60_000, 1_000));
     }
 
     /** The story's last failure begins on 25 November at 17:12:48.955, and never ends. */
@@ -55,12 +156,11 @@ class ReportTest extends WithWebService {
                 Duration.between(Instant.parse("2025-11-25T17:12:48.955Z"), Instant.parse("2025-12-01T00:00:00Z"));
         var down = 2_040 + 9_000 + 1_210 + untilDecember.toMillis();
 
-        assertThat(report(NOVEMBER, List.of()).services())
+        assertThat(figures(report(NOVEMBER, List.of())))
                 .containsExactly(
-                        new MonthReport.Service("mail", 0, 0, 0, 0, 0, 0),
-                        new MonthReport.Service("web", 2, 0, 1, down, down, 400 + 800));
-        assertThat(report(NOVEMBER.plusMonths(1), List.of()).services())
-                .contains(new MonthReport.Service(
+                        new Figures("mail", 0, 0, 0, 0, 0, 0), new Figures("web", 2, 0, 1, down, down, 400 + 800));
+        assertThat(figures(report(NOVEMBER.plusMonths(1), List.of())))
+                .contains(new Figures(
                         "web",
                         0,
                         0,
@@ -85,13 +185,19 @@ class ReportTest extends WithWebService {
                 .build();
         var seen = Scene.IN_SERVICE.snapshot();
         var snapshot = new ClusterSnapshot(seen.state(), seen.report(), SECOND_OF_DECEMBER);
-        var november =
-                MonthReport.of(snapshot, NOVEMBER, ZoneOffset.UTC, List.of(powerCut), Map.of(), List.of(), List.of());
+        var november = MonthReport.of(
+                snapshot, NOVEMBER, ZoneOffset.UTC, known(List.of(powerCut)), Map.of(), List.of(), List.of());
         var december = MonthReport.of(
-                snapshot, NOVEMBER.plusMonths(1), ZoneOffset.UTC, List.of(powerCut), Map.of(), List.of(), List.of());
+                snapshot,
+                NOVEMBER.plusMonths(1),
+                ZoneOffset.UTC,
+                known(List.of(powerCut)),
+                Map.of(),
+                List.of(),
+                List.of());
 
-        assertThat(november.services()).contains(new MonthReport.Service("web", 1, 0, 0, 10_000, 0, 0));
-        assertThat(december.services()).contains(new MonthReport.Service("web", 0, 0, 0, 60_000, 56_000, 0));
+        assertThat(figures(november)).contains(new Figures("web", 1, 0, 0, 10_000, 0, 0));
+        assertThat(figures(december)).contains(new Figures("web", 0, 0, 0, 60_000, 56_000, 0));
         assertThat(new ReportText(december, Page.PLAIN, ZoneOffset.UTC).text())
                 .contains("56.0s to 60.0s", "56.0s to 70.0s", "A range means");
     }
@@ -115,9 +221,15 @@ class ReportTest extends WithWebService {
         var snapshot = new ClusterSnapshot(seen.state(), seen.report(), SECOND_OF_DECEMBER);
 
         var report = MonthReport.of(
-                snapshot, NOVEMBER, ZoneOffset.UTC, List.of(unreachable, failover), Map.of(), List.of(), List.of());
+                snapshot,
+                NOVEMBER,
+                ZoneOffset.UTC,
+                known(List.of(unreachable, failover)),
+                Map.of(),
+                List.of(),
+                List.of());
 
-        assertThat(report.services()).contains(new MonthReport.Service("web", 1, 0, 0, 30_000, 10_000, 0));
+        assertThat(figures(report)).contains(new Figures("web", 1, 0, 0, 30_000, 10_000, 0));
     }
 
     @Test
@@ -126,13 +238,9 @@ class ReportTest extends WithWebService {
                 .filter(operation -> operation.kind() == OperationKind.SWITCHOVER)
                 .map(operation -> operation.withResult(OperationResult.ABANDONED))
                 .toList();
-        var seen = Scene.IN_SERVICE.snapshot();
-        var snapshot = new ClusterSnapshot(seen.state(), seen.report(), SECOND_OF_DECEMBER);
 
         assertThat(abandoned).isNotEmpty();
-        assertThat(MonthReport.of(snapshot, NOVEMBER, ZoneOffset.UTC, abandoned, Map.of(), List.of(), List.of())
-                        .services())
-                .contains(new MonthReport.Service("web", 0, 0, 0, 0, 0, 0));
+        assertThat(figures(november(abandoned, 0))).contains(new Figures("web", 0, 0, 0, 0, 0, 0));
     }
 
     private static ProtectionPeriod period(long fromMillis, long untilMillis, Set<Tag> notProtected, Set<Tag> unknown) {
@@ -153,7 +261,7 @@ class ReportTest extends WithWebService {
                 new ClusterSnapshot(seen.state(), seen.report(), SECOND_OF_DECEMBER),
                 NOVEMBER,
                 ZoneOffset.UTC,
-                List.of(),
+                known(List.of()),
                 Map.of(),
                 periods,
                 List.of());
@@ -166,9 +274,11 @@ class ReportTest extends WithWebService {
     }
 
     @Test
-    void aMonthBeforeTheUpgradeIsUnknown() {
+    void onlyTheTimeInWhichAServiceExistedIsUnknown() {
         assertThat(report(NOVEMBER, List.of()).protection())
-                .contains(new ProtectionTime("web", 0, Duration.ofDays(30).toMillis()));
+                .containsExactly(
+                        new ProtectionTime("mail", 0, Duration.ofDays(30).toMillis()),
+                        new ProtectionTime("web", 0, 547_139_800));
     }
 
     @Test
@@ -176,11 +286,11 @@ class ReportTest extends WithWebService {
         cluster.protectionPeriods.put(
                 FakeCluster.A,
                 List.of(
-                        period(-900_000, -600_000, Set.of(WEB), Set.of()),
-                        period(-600_000, -300_000, Set.of(WEB), Set.of())));
-        cluster.protectionPeriods.put(FakeCluster.B, List.of(period(-1_200_000, -600_000, Set.of(WEB), Set.of())));
+                        period(1_030_000, 1_050_000, Set.of(WEB), Set.of()),
+                        period(1_050_000, 1_070_000, Set.of(WEB), Set.of())));
+        cluster.protectionPeriods.put(FakeCluster.B, List.of(period(1_020_000, 1_050_000, Set.of(WEB), Set.of())));
 
-        assertThat(ark("history report --month last").out()).containsPattern("web +15m 0s +743h 45m");
+        assertThat(ark("history report").out()).containsPattern("web +50.0s +[45]\\d.0s");
     }
 
     @Test
@@ -200,7 +310,7 @@ class ReportTest extends WithWebService {
         assertThat(html)
                 .contains(
                         "<p>&lt;script&gt;alert(1)&lt;/script&gt; &amp; more</p>",
-                        "<td>failover of web from node-a to node-b: in service</td>")
+                        "<td>failover of web from node-a to node-b: in service; node-a is lost</td>")
                 .doesNotContain("<script");
     }
 

@@ -1,12 +1,12 @@
 package io.genericark.testbed;
 
-import io.genericark.shell.backup.UnreadableBackupException;
-import io.genericark.shell.backup.BackupText;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.state.MembershipState;
+import io.genericark.shell.backup.BackupText;
+import io.genericark.shell.backup.UnreadableBackupException;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -148,8 +148,8 @@ final class ReleasedCluster implements AutoCloseable {
                         .toList();
         for (var node : nodes) {
             eventually()
-                    .untilAsserted(() ->
-                            assertThat(commands(definitionOf(node))).isEqualTo(exported));
+                    .untilAsserted(
+                            () -> assertThat(commands(definitionOf(node))).isEqualTo(exported));
         }
     }
 
@@ -159,7 +159,8 @@ final class ReleasedCluster implements AutoCloseable {
         Files.deleteIfExists(backup);
         assertThat(node.ark("cluster", "backup", backup.toString())).contains("wrote");
         return String.join(
-                "\n", BackupText.parse(Files.readString(backup), backup.toString()).definition());
+                "\n",
+                BackupText.parse(Files.readString(backup), backup.toString()).definition());
     }
 
     /** One command a line, without comments. */

@@ -2,11 +2,13 @@ package io.genericark.core.history;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 
 /**
@@ -48,11 +50,29 @@ public record Operation(
         return OperationText.of(this);
     }
 
-    /** Returns this operation without the steps that its sentence does not need. */
+    public Failures failures() {
+        return Failures.of(this);
+    }
+
+    /** What has failed, and why; empty if nothing has. */
+    public Message cause() {
+        return failures().text(result);
+    }
+
+    /** The latest request among its steps to stop a resource. */
+    public Optional<ClusterEvent> stopRequest() {
+        return steps.kept().reversed().stream()
+                .filter(step -> step.message().is(MessageId.REMOVE_REQUESTED))
+                .findFirst();
+    }
+
+    /** Returns this operation without the steps that its sentence and its cause do not need. */
     public Operation brief() {
         var needed = kind == OperationKind.CHANGE && !steps.kept().isEmpty()
                 ? List.of(steps.kept().getFirst())
-                : kind == OperationKind.DRILL ? List.of(steps.kept().getLast()) : List.<ClusterEvent>of();
+                : kind == OperationKind.DRILL
+                        ? List.of(steps.kept().getLast())
+                        : Steps.inBrief(failures().steps());
         var leftOut = steps.leftOut() + steps.kept().size() - needed.size();
         return withSteps(new Steps(needed, leftOut));
     }

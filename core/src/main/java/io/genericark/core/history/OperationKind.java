@@ -26,8 +26,18 @@ public enum OperationKind {
     /** A network check failed on the node of a hierarchy, and no failover ended that. Its clients may have had an outage. */
     UNREACHABLE;
 
-    boolean isFailure() {
+    /** Whether it begins with a failure of a service. */
+    public boolean isFailure() {
         return this == FAILOVER || this == RECOVERY;
+    }
+
+    /** Whether it interrupts a service on purpose. */
+    public boolean isPlanned() {
+        return this == SWITCHOVER || this == SWITCHBACK || this == RESTART;
+    }
+
+    boolean isOfService() {
+        return isFailure() || isPlanned() || this == RESTORE || this == REMOVE;
     }
 
     boolean isOfNode() {

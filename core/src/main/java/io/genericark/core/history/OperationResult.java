@@ -11,7 +11,11 @@ public enum OperationResult {
     /** A planned move was refused, cancelled or overtaken by a failure before it stopped anything. */
     ABANDONED,
     /** The operation ended while this node did not follow the log. */
-    UNKNOWN;
+    UNKNOWN,
+    /** An operator stopped what was down, so nothing is missing any more. */
+    STOPPED,
+    /** While only a part was concerned, the rest of its service failed or had to move. */
+    OVERTAKEN;
 
     public boolean isOpen() {
         return this == IN_PROGRESS || this == NOWHERE;

@@ -53,6 +53,8 @@ final class OperationText {
             case NOWHERE -> Message.of("not in service on any node");
             case DONE -> done(operation);
             case REPLACED -> Message.of("replaced by another request");
+            case STOPPED -> Message.of("ended by a stop");
+            case OVERTAKEN -> Message.of("overtaken by another interruption");
             case ABANDONED -> Message.of("given up before anything was stopped");
             case UNKNOWN -> Message.of("this node does not know how it ended");
         };

@@ -38,6 +38,10 @@ public record Route(
         return asked != null && !asked.equals(to);
     }
 
+    Route asking(@Nullable NodeId target) {
+        return new Route(from, to, target, nodes).via(target);
+    }
+
     Route to(@Nullable NodeId next) {
         return new Route(from, next, asked, nodes).via(next);
     }

@@ -1,6 +1,7 @@
 package io.genericark.core.history;
 
 import io.genericark.core.ClusterEvent;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the history's operations of hierarchies. One is open exactly while a hierarchy is not as the operator wants it, whatever happens
- * meanwhile: a failed restore, the loss of the next node, and retries are steps of it.
+ * meanwhile: a failed restore, the loss of the next node, and retries are steps of it. So is every request, while something that should run
+ * does not. The state alone decides where one operation ends and the next begins, because a node may have missed the earlier steps.
  *
  * <pre>
  * it begins with                                        kind
@@ -54,13 +56,22 @@ final class ServiceOperations {
         if (request != null && request.callsOff(step.applied.before())) {
             request = null;
         }
-        if (ongoing != null && request != null && request.isNew(step.applied.before())) {
-            step.put(ongoing.plus(step.applied.changes()), OperationResult.REPLACED);
+        var earlier = step.applied.before();
+        var after = step.applied.after();
+        var before = earlier.placementOf(hierarchy.key());
+        var now = after.placementOf(hierarchy.key());
+        if (ongoing != null && request != null && request.isNew(earlier)) {
+            if (earlier.has(Feature.LASTING_OUTAGES) && isDown(earlier, hierarchy)) {
+                ongoing = redirected(ongoing, request, step.applied.atMillis());
+            } else {
+                step.put(ongoing.plus(step.applied.changes()), OperationResult.REPLACED);
+                ongoing = null;
+            }
+        } else if (ongoing != null && beginsOutage(step.applied, hierarchy)) {
+            step.put(
+                    ongoing, ongoing.kind() == OperationKind.REMOVE ? OperationResult.OVERTAKEN : OperationResult.DONE);
             ongoing = null;
         }
-        var after = step.applied.after();
-        var before = step.applied.before().placementOf(hierarchy.key());
-        var now = after.placementOf(hierarchy.key());
         if (ongoing != null && isAbandoned(before, now)) {
             step.put(ongoing.plus(step.events(subjects(hierarchy, before, now))), OperationResult.ABANDONED);
             ongoing = null;
@@ -75,6 +86,44 @@ final class ServiceOperations {
             ongoing = null;
         }
         advance(step, hierarchy, ongoing, request, now);
+    }
+
+    /** Whether a resource that should run does not. */
+    private static boolean isDown(ClusterState state, Hierarchy hierarchy) {
+        var placement = state.placementOf(hierarchy.key());
+        var owner = placement.phase() == Phase.RELEASING ? null : placement.owner();
+        return hierarchy.members().stream()
+                .filter(tag -> isWanted(state, tag))
+                .anyMatch(tag -> owner == null || !isInDesiredState(state, tag, owner));
+    }
+
+    private static boolean isWanted(ClusterState state, Tag tag) {
+        var resource = state.resources().get(tag);
+        return resource != null && resource.wanted();
+    }
+
+    /** Whether the command interrupts a service whose open operation only waits for a part to stop. */
+    private static boolean beginsOutage(AppliedCommand applied, Hierarchy hierarchy) {
+        return applied.before().has(Feature.LASTING_OUTAGES)
+                && preparing(applied.before().placementOf(hierarchy.key())).isEmpty()
+                && !isDown(applied.before(), hierarchy)
+                && isDown(applied.after(), hierarchy);
+    }
+
+    /** An operation that an operator has begun takes the goal of a later move or restart. One that a failure has begun keeps its kind. */
+    private static Operation redirected(Operation ongoing, ServiceRequest request, long nowMillis) {
+        var route = ongoing.route().asking(request.on());
+        if (ongoing.kind().isPlanned() && request.kind() == OperationKind.SWITCHOVER) {
+            return ongoing.withKind(request.kind()).withRoute(route);
+        }
+        var isStart = ongoing.kind() == OperationKind.RESTORE && !ongoing.by().isEmpty();
+        return isStart && request.kind().isPlanned()
+                ? ongoing.with()
+                        .kind(request.kind())
+                        .route(route)
+                        .uncertainMillis(Math.max(0, nowMillis - ongoing.atMillis()))
+                        .build()
+                : ongoing;
     }
 
     /** Begins, continues or ends the operation of a hierarchy that has this placement now. */
@@ -92,7 +141,11 @@ final class ServiceOperations {
         }
         var operation = (ongoing == null
                         ? begin(step, hierarchy, request, before, now)
-                        : continued(OutageTimes.afterRecovery(step.applied, before, ongoing), before, now)
+                        : continued(
+                                        OutageTimes.afterRecovery(step.applied, before, ongoing),
+                                        after.anyWanted(hierarchy),
+                                        before,
+                                        now)
                                 .plus(signs(step, before)))
                 .plus(step.events(subjects(hierarchy, before, now)));
         hierarchy.members().forEach(step.failedChecks::remove);
@@ -106,7 +159,8 @@ final class ServiceOperations {
             step.unconfirmed.noteIfDatedByOthers(step.applied, operation);
         }
         if (reached) {
-            step.put(endedAtHome(operation), OperationResult.DONE, OutageTimes.endMillis(step.applied, hierarchy));
+            var result = hasEndedByStop(after, hierarchy, operation) ? OperationResult.STOPPED : OperationResult.DONE;
+            step.put(endedAtHome(operation), result, OutageTimes.endMillis(step.applied, hierarchy));
         } else {
             step.put(isNews ? OutageTimes.whileUnanswered(step.applied, before, operation) : operation, result(now));
         }
@@ -170,9 +224,8 @@ final class ServiceOperations {
     }
 
     private static boolean isInDesiredState(ClusterState state, Tag tag, NodeId owner) {
-        var resource = state.resources().get(tag);
         var there = state.statusOf(tag, owner).state();
-        return (resource != null && resource.wanted())
+        return isWanted(state, tag)
                 ? there.inService() && !state.replicationOf(tag).awaitsFirstCommit()
                 : there == ResourceState.OSU || there == ResourceState.OSF;
     }
@@ -191,6 +244,16 @@ final class ServiceOperations {
         var isScheduled = step.applied.submission().command() instanceof Command.SwitchoverDue due
                 && hierarchy.members().contains(due.tag());
         var kind = isScheduled ? OperationKind.SWITCHOVER : kind(step.applied.after(), hierarchy, before, now);
+        var stopping = stoppingPart(step.applied.after(), hierarchy, now);
+        if (kind == OperationKind.RECOVERY && stopping.isPresent()) {
+            return step.begin(
+                    step.nextId(),
+                    OperationKind.REMOVE,
+                    stopping.get().value(),
+                    hierarchy.members(),
+                    Route.from(before.owner(), null),
+                    Steps.NONE);
+        }
         var operation = step.begin(
                 step.nextId(),
                 kind,
@@ -210,6 +273,16 @@ final class ServiceOperations {
         }
         return DrillOperations.attributed(
                 step.applied, kind.isFailure() ? OutageTimes.begun(step, hierarchy, before, operation) : operation);
+    }
+
+    /** A part that should not run and may, while all else is in service. Stopping it is no outage. */
+    private static Optional<Tag> stoppingPart(ClusterState state, Hierarchy hierarchy, Placement placement) {
+        var owner = placement.owner();
+        return owner == null || isDown(state, hierarchy)
+                ? Optional.empty()
+                : hierarchy.members().stream()
+                        .filter(tag -> !isInDesiredState(state, tag, owner))
+                        .findFirst();
     }
 
     private static OperationKind kind(ClusterState after, Hierarchy hierarchy, Placement before, Placement now) {
@@ -243,9 +316,33 @@ final class ServiceOperations {
         return after.anyWanted(hierarchy) ? OperationKind.FAILOVER : OperationKind.REMOVE;
     }
 
-    private static Operation continued(Operation ongoing, Placement before, Placement now) {
-        var stays = now.phase() == Phase.PLACED && now.epoch() == before.epoch();
-        return ongoing.kind() == OperationKind.RECOVERY && !stays ? ongoing.withKind(OperationKind.FAILOVER) : ongoing;
+    /** A recovery becomes a failover when the hierarchy leaves its node, but not when an operator stops or restarts it there. */
+    private static Operation continued(Operation ongoing, boolean isWanted, Placement before, Placement now) {
+        var home = ongoing.route().from();
+        var stays = switch (now.phase()) {
+            case PLACED ->
+                now.epoch() == before.epoch()
+                        || (before.phase() == Phase.RELEASING && Objects.equals(now.owner(), home));
+            case RELEASING -> now.next() != null && now.next().equals(home);
+            case OUT, UNPROTECTED -> false;
+        };
+        return ongoing.kind() == OperationKind.RECOVERY && isWanted && !stays
+                ? ongoing.withKind(OperationKind.FAILOVER)
+                : ongoing;
+    }
+
+    /** Whether an operation is over only because an operator has stopped what it waited for. A move counts as done if anything has arrived. */
+    private static boolean hasEndedByStop(ClusterState after, Hierarchy hierarchy, Operation operation) {
+        var stop = operation.stopRequest();
+        if (operation.kind() == OperationKind.REMOVE || stop.isEmpty()) {
+            return false;
+        }
+        var from = operation.route().from();
+        var hasMoved = from != null && !from.equals(operation.route().to());
+        var hasStartedSince = operation.steps().kept().stream()
+                .anyMatch(each ->
+                        each.index() > stop.get().index() && each.message().is(MessageId.SERVICE_IN_SERVICE));
+        return !after.anyWanted(hierarchy) || !(hasMoved || hasStartedSince);
     }
 
     private static Operation endedAtHome(Operation operation) {
@@ -332,12 +429,10 @@ final class ServiceOperations {
         }
 
         /**
-         * Whether it ends what was going on: it moves the hierarchy, or changes what is wanted. Any other one is a step, such as the restore of
-         * what has failed on every node.
+         * Whether it moves the hierarchy, or changes what is wanted. The restore of what has failed on every node does neither.
          */
         boolean isNew(ClusterState before) {
-            var resource = before.resources().get(tag);
-            var wanted = resource != null && resource.wanted();
+            var wanted = isWanted(before, tag);
             return kind == OperationKind.RESTORE ? !wanted : kind != OperationKind.REMOVE || wanted;
         }
     }

@@ -16,6 +16,7 @@ public record Steps(List<ClusterEvent> kept, int leftOut) {
     static final int LAST = 20;
 
     private static final int LONGEST_TEXT = 2_500;
+    private static final int LONGEST_IN_BRIEF = 300;
 
     static final Steps NONE = new Steps(List.of(), 0);
 
@@ -30,7 +31,10 @@ public record Steps(List<ClusterEvent> kept, int leftOut) {
     /** Appends the events that are not among the steps yet. */
     Steps plus(List<ClusterEvent> events) {
         var all = new ArrayList<>(kept);
-        events.stream().map(Steps::shortened).filter(e -> !has(e)).forEach(all::add);
+        events.stream()
+                .map(event -> shortened(event, LONGEST_TEXT))
+                .filter(e -> !has(e))
+                .forEach(all::add);
         var tooMany = Math.max(0, all.size() - FIRST - LAST);
         if (tooMany > 0) {
             all.subList(FIRST, FIRST + tooMany).clear();
@@ -46,27 +50,33 @@ public record Steps(List<ClusterEvent> kept, int leftOut) {
                         && each.text().equals(event.text()));
     }
 
-    private static ClusterEvent shortened(ClusterEvent event) {
+    /** These steps for a list of operations, of which a node holds a thousand at once. */
+    static List<ClusterEvent> inBrief(List<ClusterEvent> events) {
+        return events.stream().map(event -> shortened(event, LONGEST_IN_BRIEF)).toList();
+    }
+
+    private static ClusterEvent shortened(ClusterEvent event, int longest) {
         return new ClusterEvent(
                 event.index(),
                 event.atMillis(),
                 event.severity(),
                 event.subject(),
-                shortened(event.message()),
+                shortened(event.message(), longest),
                 event.by());
     }
 
     /** Shortens a long message. One with ids keeps them, and only its values are cut. */
-    private static Message shortened(Message message) {
+    private static Message shortened(Message message, int longest) {
         var text = message.text();
-        if (text.length() <= LONGEST_TEXT) {
+        if (text.length() <= longest) {
             return message;
         }
         if (message.parts().anyMatch(part -> !part.name().isEmpty())) {
-            return message.withValues(
-                    message.values().stream().map(Steps::shortened).toList());
+            return message.withValues(message.values().stream()
+                    .map(value -> shortened(value, longest))
+                    .toList());
         }
-        var end = Character.isHighSurrogate(text.charAt(LONGEST_TEXT - 1)) ? LONGEST_TEXT - 1 : LONGEST_TEXT;
+        var end = Character.isHighSurrogate(text.charAt(longest - 1)) ? longest - 1 : longest;
         return message.withText(text.substring(0, end) + "...");
     }
 }

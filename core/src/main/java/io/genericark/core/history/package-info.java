@@ -3,7 +3,7 @@
  * cause to its end. Pure functions and values, like the rest of the core.
  *
  * <p>May depend on {@link io.genericark.core} only. Read first: {@link HistoryMachine}, then {@link Operation} and
- * {@link ServiceOperations}.
+ * {@link ServiceOperations}. {@link Failures} reads the cause of an outage from its steps.
  *
  * <p>Three classes find out when an outage began, because the log often learns of it late:
  *

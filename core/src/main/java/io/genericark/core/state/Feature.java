@@ -133,6 +133,8 @@ public enum Feature {
 
     /** The changes that one command of the shell makes to a definition are one entry of the log. */
     CHANGES_TOGETHER(11),
+    /** In the history, a request is a step of an outage, and does not end it. */
+    LASTING_OUTAGES(11),
     /** A message is stored and sent with its id, also the reason of a {@code GiveUp}. */
     MESSAGE_IDS(11),
     /** Owners report how long their release steps may take, and the next owner waits for that. */

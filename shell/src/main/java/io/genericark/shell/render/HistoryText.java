@@ -31,7 +31,8 @@ public final class HistoryText {
                     Table.cell(time(row.atMillis())),
                     Table.cell(row.tookMillis() == 0 ? "" : took(row)),
                     Table.cell(row.by()),
-                    Table.cell(page.translate(row.text()), tone(row)));
+                    Table.cell(
+                            page.translate(row.failedParts().isEmpty() ? row.text() : row.textWithCause()), tone(row)));
         }
         var text = new StringBuilder(
                 history.operations().isEmpty() ? page.translate("no operations") + "\n" : table.text(page));

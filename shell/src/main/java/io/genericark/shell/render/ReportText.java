@@ -42,7 +42,14 @@ public record ReportText(MonthReport report, Page page, ZoneId zone) {
         return List.of(
                 Section.of(
                         page.translate("Services"),
-                        List.of("SERVICE", "FAILOVERS", "RECOVERIES", "SWITCHOVERS", "DOWN", "PLANNED DOWN"),
+                        List.of(
+                                "SERVICE",
+                                "FAILOVERS",
+                                "RECOVERIES",
+                                "SWITCHOVERS",
+                                "DOWN",
+                                "PLANNED DOWN",
+                                "AVAILABLE"),
                         report.services(),
                         each -> List.of(
                                 each.name(),
@@ -50,7 +57,8 @@ public record ReportText(MonthReport report, Page page, ZoneId zone) {
                                 each.recoveries(),
                                 each.switchovers(),
                                 length(each.unplannedAtLeastMillis(), each.unplannedMillis()),
-                                length(each.plannedMillis(), each.plannedMillis()))),
+                                length(each.plannedMillis(), each.plannedMillis()),
+                                each.availablePercent() == null ? "-" : each.availablePercent() + "%")),
                 Section.of(
                         page.translate("Time without protection"),
                         List.of("SERVICE", "NOT PROTECTED", "UNKNOWN"),
@@ -77,7 +85,7 @@ public record ReportText(MonthReport report, Page page, ZoneId zone) {
                         time(each.atMillis()),
                         length(each.shortestMillis(), each.tookMillis()),
                         each.by(),
-                        page.translate(each.text())));
+                        page.translate(each.textWithCause())));
     }
 
     private String time(long millis) {

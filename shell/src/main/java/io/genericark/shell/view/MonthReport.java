@@ -4,23 +4,24 @@ import io.genericark.admin.ProtectionPeriod;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
-import io.genericark.core.drill.Drills;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.history.OperationResult;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.rehearsal.RehearsalDay;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.YearMonth;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What happened to the services in one month, as far as the answering node knows it.
@@ -54,6 +55,8 @@ public record MonthReport(
      * Downtime is the time from the last sign of life until the service ran again, within the month. What a drill has caused is planned.
      *
      * @param unplannedAtLeastMillis less than {@code unplannedMillis} if it is not known exactly when an outage began
+     * @param existedMillis for how much of the month the service existed, and the history is known
+     * @param availablePercent the share of that time without any downtime, planned or not; null if there is no such time
      */
     public record Service(
             String name,
@@ -62,50 +65,67 @@ public record MonthReport(
             int switchovers,
             long unplannedMillis,
             long unplannedAtLeastMillis,
-            long plannedMillis) {}
+            long plannedMillis,
+            long existedMillis,
+            @Nullable BigDecimal availablePercent) {}
+
+    /** @param sinceMillis earlier operations are missing; 0 if none are */
+    public record KnownHistory(List<Operation> operations, long sinceMillis) {
+        public KnownHistory {
+            operations = List.copyOf(operations);
+        }
+    }
 
     /** Numbers of days: those with a rehearsal on this node, and those of them on which something was worse or would have failed. */
     public record Rehearsals(String node, int days, int daysWorse, int daysFailing) {}
 
+    /** @param history since the beginning of the month, and until now */
     public static MonthReport of(
             ClusterSnapshot snapshot,
             YearMonth month,
             ZoneId zone,
-            List<Operation> operations,
+            KnownHistory history,
             Map<NodeId, List<RehearsalDay>> days,
             List<ProtectionPeriod> periods,
             List<Message> caveats) {
+        var now = snapshot.nowMillis();
         var from = begin(month, zone);
-        var until = Math.min(begin(month.plusMonths(1), zone), snapshot.nowMillis());
-        var rows = operations.stream()
-                .filter(operation -> operation.result() != OperationResult.ABANDONED)
-                .map(operation -> OperationRow.of(operation, snapshot.nowMillis()))
-                .filter(row -> row.atMillis() < until && row.atMillis() + row.tookMillis() >= from)
-                .sorted(Comparator.comparingLong(OperationRow::atMillis))
+        var until = Math.min(begin(month.plusMonths(1), zone), now);
+        var operations = history.operations().stream()
+                .filter(each -> each.result() != OperationResult.ABANDONED)
+                .filter(each -> each.atMillis() < until && (each.result().isOpen() || each.endMillis() >= from))
+                .sorted(Comparator.comparingLong(Operation::atMillis))
                 .toList();
-        var interruptions = rows.stream().filter(MonthReport::isInterruption).toList();
-        var byService = new TreeMap<String, List<OperationRow>>();
+        var interruptions = operations.stream().filter(Downtime::isCausedBy).toList();
+        var byService = interruptions.stream().collect(Collectors.groupingBy(each -> service(snapshot.state(), each)));
+        var members = new TreeMap<String, Set<Tag>>();
+        byService.forEach((name, own) -> members.put(name, own.getLast().tags()));
         Hierarchies.all(snapshot.state())
-                .forEach(hierarchy -> byService.put(hierarchy.name().value(), new ArrayList<>()));
-        interruptions.forEach(row -> byService
-                .computeIfAbsent(service(snapshot.state(), row), _ -> new ArrayList<>())
-                .add(row));
+                .forEach(hierarchy -> members.put(hierarchy.name().value(), hierarchy.members()));
+        var lifetimes = new Lifetimes(history.operations());
+        var known = Periods.between(Math.max(from, history.sinceMillis()), until);
         return new MonthReport(
                 snapshot.state().cluster(),
                 month.toString(),
                 from,
                 until,
-                byService.entrySet().stream()
-                        .map(each -> service(each.getKey(), each.getValue(), from, until))
+                members.entrySet().stream()
+                        .map(each -> service(
+                                each.getKey(),
+                                byService.getOrDefault(each.getKey(), List.of()),
+                                lifetimes.of(each.getValue()).within(known),
+                                from,
+                                until,
+                                now))
                         .toList(),
-                interruptions,
-                rows.stream().filter(MonthReport::isStopOrStart).toList(),
+                rows(interruptions.stream(), now),
+                rows(operations.stream().filter(MonthReport::isStopOrStart), now),
                 new TreeMap<>(days)
                         .entrySet().stream()
                                 .map(each -> rehearsals(each.getKey(), each.getValue(), month))
                                 .toList(),
                 Stream.concat(caveats.stream(), stopped(snapshot, until)).toList(),
-                ProtectionTime.of(snapshot.state(), periods, from, until));
+                ProtectionTime.of(snapshot.state(), periods, lifetimes, Periods.between(from, until)));
     }
 
     /** The services that are still stopped: without a word, their figures would say that they were never down. */
@@ -123,80 +143,55 @@ public record MonthReport(
         return month.atDay(1).atStartOfDay(zone).toInstant().toEpochMilli();
     }
 
-    private static boolean isInterruption(OperationRow row) {
-        var kind = OperationKind.valueOf(row.kind());
-        return isUnplanned(kind, row.by()) || isPlanned(kind);
-    }
-
-    private static boolean isStopOrStart(OperationRow row) {
-        var kind = OperationKind.valueOf(row.kind());
-        return (kind == OperationKind.REMOVE || kind == OperationKind.RESTORE) && !isInterruption(row);
-    }
-
-    /**
-     * Whether an operation follows an outage that was not planned. A restore that no operator asked for follows a time
-     * without any node.
-     */
-    private static boolean isUnplanned(OperationKind kind, String by) {
-        return kind == OperationKind.FAILOVER
-                || kind == OperationKind.RECOVERY
-                || kind == OperationKind.UNREACHABLE
-                || (kind == OperationKind.RESTORE && by.isEmpty());
-    }
-
-    static boolean isPlanned(OperationKind kind) {
-        return kind == OperationKind.SWITCHOVER || kind == OperationKind.SWITCHBACK || kind == OperationKind.RESTART;
+    private static boolean isStopOrStart(Operation operation) {
+        return (operation.kind() == OperationKind.REMOVE || operation.kind() == OperationKind.RESTORE)
+                && !Downtime.isCausedBy(operation);
     }
 
     /** The service of an operation, by the current name of its hierarchy: an operator may have named any member. */
-    private static String service(ClusterState state, OperationRow row) {
-        return row.tags().stream()
-                .map(Tag::new)
+    private static String service(ClusterState state, Operation operation) {
+        return operation.tags().stream()
                 .filter(state.resources()::containsKey)
                 .findFirst()
                 .map(tag -> Hierarchies.of(state, tag).name().value())
-                .orElse(row.subject());
+                .orElse(operation.subject());
     }
 
-    private static Service service(String name, List<OperationRow> rows, long from, long until) {
-        var byPlan = rows.stream()
-                .collect(Collectors.partitioningBy(
-                        row -> isPlanned(OperationKind.valueOf(row.kind())) || Drills.isActor(row.by())));
-        var unplanned = byPlan.getOrDefault(false, List.of());
-        var begun = rows.stream().filter(row -> row.atMillis() >= from).toList();
+    /** @param existed the part of the month in which the service existed, and of which the history is known */
+    private static Service service(
+            String name, List<Operation> interruptions, Periods existed, long from, long until, long nowMillis) {
+        var month = Periods.between(from, until);
+        var down = Downtime.of(interruptions, nowMillis);
+        var begun =
+                interruptions.stream().filter(each -> each.atMillis() >= from).toList();
         return new Service(
                 name,
                 count(begun, OperationKind.FAILOVER),
                 count(begun, OperationKind.RECOVERY),
                 count(begun, OperationKind.SWITCHOVER) + count(begun, OperationKind.SWITCHBACK),
-                millisWithin(unplanned, OperationRow::atMillis, from, until),
-                millisWithin(unplanned, OperationRow::latestStartMillis, from, until),
-                millisWithin(byPlan.getOrDefault(true, List.of()), MonthReport::plannedStart, from, until));
+                down.unplanned().within(month).millis(),
+                down.surelyUnplanned().within(month).millis(),
+                down.planned().within(month).millis(),
+                existed.millis(),
+                percent(existed.millis() - down.all().within(existed).millis(), existed.millis()));
     }
 
-    /** The preparation of a move is no downtime, but what a drill may have caused is. */
-    private static long plannedStart(OperationRow row) {
-        return isPlanned(OperationKind.valueOf(row.kind())) ? row.latestStartMillis() : row.atMillis();
+    /** Rounds down, so that a month with any downtime never shows 100. */
+    private static @Nullable BigDecimal percent(long part, long whole) {
+        return whole == 0
+                ? null
+                : BigDecimal.valueOf(100 * part).divide(BigDecimal.valueOf(whole), 3, RoundingMode.DOWN);
     }
 
-    /** The bounds of one outage may reach into another, and that time counts once. */
-    private static long millisWithin(
-            List<OperationRow> rows, ToLongFunction<OperationRow> start, long from, long until) {
-        var millis = 0L;
-        var counted = from;
-        for (var row : rows.stream().sorted(Comparator.comparingLong(start)).toList()) {
-            var end = Math.min(until, row.atMillis() + row.tookMillis());
-            millis += Math.max(0, end - Math.max(counted, start.applyAsLong(row)));
-            counted = Math.max(counted, end);
-        }
-        return millis;
-    }
-
-    private static int count(List<OperationRow> rows, OperationKind kind) {
-        return rows.stream()
-                .filter(row -> row.kind().equals(kind.name()))
-                .mapToInt(OperationRow::times)
+    private static int count(List<Operation> operations, OperationKind kind) {
+        return operations.stream()
+                .filter(each -> each.kind() == kind)
+                .mapToInt(Operation::times)
                 .sum();
+    }
+
+    private static List<OperationRow> rows(Stream<Operation> operations, long nowMillis) {
+        return operations.map(each -> OperationRow.of(each, nowMillis)).toList();
     }
 
     private static Rehearsals rehearsals(NodeId node, List<RehearsalDay> all, YearMonth month) {

@@ -18,6 +18,8 @@ import java.util.Objects;
  * @param tookMillis from its cause to its end, or until now
  * @param tookAtLeastMillis less than that if it is not known exactly when an outage began, or if a move was prepared for long
  * @param times more than 1 for the sum of operations that were repeated again and again
+ * @param failedParts the resources that have failed, the earliest first
+ * @param cause what has failed, and why; empty when nothing has
  */
 public record OperationRow(
         String id,
@@ -32,9 +34,17 @@ public record OperationRow(
         long tookMillis,
         long tookAtLeastMillis,
         String result,
-        int times) {
+        int times,
+        List<String> failedParts,
+        Message cause) {
     public OperationRow {
         tags = List.copyOf(tags);
+        failedParts = List.copyOf(failedParts);
+    }
+
+    /** What was done, the result, and what has failed. */
+    public Message textWithCause() {
+        return cause.isEmpty() ? text : Message.joined(List.of(text, cause));
     }
 
     /** Whether the operation is still in progress. */
@@ -44,7 +54,7 @@ public record OperationRow(
 
     /** The least time that it can have taken. That of a planned move is known, even though its outage may be shorter. */
     public long shortestMillis() {
-        return MonthReport.isPlanned(OperationKind.valueOf(kind)) ? tookMillis : tookAtLeastMillis;
+        return OperationKind.valueOf(kind).isPlanned() ? tookMillis : tookAtLeastMillis;
     }
 
     /** The latest time at which it may have begun. */
@@ -67,6 +77,8 @@ public record OperationRow(
                 Math.max(0, end - operation.atMillis()),
                 Math.max(0, end - operation.atMillis() - operation.uncertainMillis()),
                 operation.result().name(),
-                operation.times());
+                operation.times(),
+                operation.failures().parts().stream().map(Tag::value).toList(),
+                operation.cause());
     }
 }

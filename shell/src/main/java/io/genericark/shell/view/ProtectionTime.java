@@ -4,7 +4,6 @@ import io.genericark.admin.ProtectionPeriod;
 import io.genericark.core.Tag;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * How long a service should have run and was not protected.
  *
- * @param unknownMillis the time for which no node has recorded a verdict
+ * @param unknownMillis the time in which it existed, and for which no node has recorded a verdict
  */
 public record ProtectionTime(String name, long notProtectedMillis, long unknownMillis) {
     /**
@@ -22,7 +21,8 @@ public record ProtectionTime(String name, long notProtectedMillis, long unknownM
      *
      * @param periods those of all nodes, which overlap; each node fills the gaps of the others
      */
-    static List<ProtectionTime> of(ClusterState state, List<ProtectionPeriod> periods, long from, long until) {
+    static List<ProtectionTime> of(
+            ClusterState state, List<ProtectionPeriod> periods, Lifetimes lifetimes, Periods month) {
         var recordedNames = new TreeMap<Tag, Set<Tag>>();
         Hierarchies.all(state)
                 .forEach(hierarchy -> recordedNames.put(hierarchy.name(), new TreeSet<>(hierarchy.members())));
@@ -30,22 +30,22 @@ public record ProtectionTime(String name, long notProtectedMillis, long unknownM
                 .flatMap(period -> period.notProtected().stream())
                 .filter(name -> !state.knows(name))
                 .forEach(deleted -> recordedNames.put(deleted, Set.of(deleted)));
-        var sorted = periods.stream()
-                .sorted(Comparator.comparingLong(ProtectionPeriod::fromMillis))
-                .toList();
         return recordedNames.entrySet().stream()
-                .map(each -> of(each.getKey(), each.getValue(), sorted, from, until))
+                .map(each -> of(
+                        each.getKey(),
+                        each.getValue(),
+                        periods,
+                        lifetimes.of(each.getValue()).within(month)))
                 .toList();
     }
 
     /** @param names any member may have named the service at the time */
-    private static ProtectionTime of(
-            Tag service, Set<Tag> names, List<ProtectionPeriod> sorted, long from, long until) {
-        var lacking = sorted.stream().filter(period -> hasAny(period.notProtected(), names));
-        var known = sorted.stream()
+    private static ProtectionTime of(Tag service, Set<Tag> names, List<ProtectionPeriod> periods, Periods existed) {
+        var lacking = periods.stream().filter(period -> hasAny(period.notProtected(), names));
+        var known = periods.stream()
                 .filter(period -> hasAny(period.notProtected(), names) || !hasAny(period.unknown(), names));
         return new ProtectionTime(
-                service.value(), covered(lacking, from, until), until - from - covered(known, from, until));
+                service.value(), covered(lacking, existed), existed.millis() - covered(known, existed));
     }
 
     private static boolean hasAny(Set<Tag> recorded, Set<Tag> names) {
@@ -53,14 +53,9 @@ public record ProtectionTime(String name, long notProtectedMillis, long unknownM
     }
 
     /** How much of the time lies in at least one of the periods. */
-    private static long covered(Stream<ProtectionPeriod> sorted, long from, long until) {
-        var total = 0L;
-        var reached = from;
-        for (var period : sorted.toList()) {
-            var end = Math.min(until, period.untilMillis());
-            total += Math.max(0, end - Math.max(reached, period.fromMillis()));
-            reached = Math.max(reached, end);
-        }
-        return total;
+    private static long covered(Stream<ProtectionPeriod> periods, Periods time) {
+        return Periods.of(periods.map(period -> new Periods.Period(period.fromMillis(), period.untilMillis())))
+                .within(time)
+                .millis();
     }
 }

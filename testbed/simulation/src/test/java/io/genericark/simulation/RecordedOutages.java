@@ -2,6 +2,7 @@ package io.genericark.simulation;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
 import io.genericark.core.history.AppliedCommand;
 import io.genericark.core.history.HistoryMachine;
 import io.genericark.core.history.OpenOperations;
@@ -11,18 +12,21 @@ import io.genericark.core.history.OperationResult;
 import io.genericark.core.machine.WithoutSafeguards;
 import io.genericark.core.node.SignsOfLife;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Resource;
 import io.genericark.simulation.LastingCase.Detection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The record of outages is true. When the faults of a {@link LastingRun} have healed, in every third case after a power cut of all nodes,
- * the history is compared with what the {@link Client} saw. Each comparison allows one lease with its release.
+ * the history is compared with what the {@link Client} saw. In every second case, an operator first starts and stops another part of each
+ * service that is down. Each comparison allows one lease with its release.
  *
  * <ul>
  *   <li>The client had an outage whenever the history is sure of one.
@@ -36,6 +40,9 @@ final class RecordedOutages {
 
     /** Longer than the pauses between the retries of a service that has failed on every node. */
     private static final long RETURN_NANOS = 900 * World.SECOND;
+
+    /** For so long an outage goes on after the operator's last request: much longer than a comparison allows. */
+    private static final long MEDDLED_NANOS = 40 * World.SECOND;
 
     /** The interval of the network checks, and the longest between the checks of a service that has failed. */
     private static final long CHECK_MILLIS = 5_000;
@@ -104,6 +111,9 @@ final class RecordedOutages {
 
     static void check(LastingRun run) {
         var check = new RecordedOutages(run);
+        if (run.given.seed() % 2 == 1) {
+            run.given.tags().forEach(check::meddleIfDown);
+        }
         check.healAndAwaitServices();
         var operations = check.operations();
         for (var service : run.given.tags()) {
@@ -113,6 +123,22 @@ final class RecordedOutages {
                             .filter(each -> each.tags().contains(service))
                             .toList());
         }
+    }
+
+    /** Neither request brings the service back, so neither may end its outage in the record. */
+    private void meddleIfDown(Tag service) {
+        var state = world.log.newest();
+        var owner = state.placementOf(service).owner();
+        if (owner != null && state.statusOf(service, owner).state().inService()) {
+            return;
+        }
+        var part = new Tag(service + "-part");
+        world.submit(new Command.CreateResource(Resource.of(part, KitHost.PLAIN, part.value(), new TreeMap<>())));
+        world.submit(new Command.Depend(part, service));
+        world.submit(new Command.Restore(part, null));
+        world.until(world.agenda.now() + world.chance.millis(0, 5_000));
+        world.submit(new Command.Remove(part));
+        world.until(world.agenda.now() + MEDDLED_NANOS);
     }
 
     private void healAndAwaitServices() {

@@ -2,7 +2,6 @@ package io.genericark.node.alert;
 
 import io.genericark.alert.Alert;
 import io.genericark.alert.AlertKind;
-import io.genericark.core.ClusterEvent;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
@@ -42,14 +41,18 @@ final class ServiceAlerts {
     static boolean isOutage(Operation operation, ClusterState state) {
         var unasked =
                 operation.kind() == OperationKind.RESTORE && operation.by().isEmpty();
-        return isFailure(operation.kind()) || (isNowhere(operation) && (unasked || needsOperator(operation, state)));
+        return operation.kind().isFailure() || (isNowhere(operation) && (unasked || needsOperator(operation, state)));
     }
 
-    /** What to tell while the operation goes on. */
-    static Alert begun(Operation operation, ClusterState state) {
+    /**
+     * What to tell while the operation goes on.
+     *
+     * @param sinceMillis when the outage began
+     */
+    static Alert begun(Operation operation, ClusterState state, long sinceMillis) {
         var blocked = blocked(operation, state);
         var text = blocked.isPresent() ? blocked.get() : progress(operation, state);
-        return Alert.begun(operation.id().toString(), kind(operation), operation.subject(), text, operation.atMillis());
+        return Alert.begun(operation.id().toString(), kind(operation), operation.subject(), text, sinceMillis);
     }
 
     private static Diagnostic progress(Operation operation, ClusterState state) {
@@ -69,7 +72,7 @@ final class ServiceAlerts {
         var what = operation.kind() == OperationKind.RECOVERY
                 ? atHome(operation, MessageId.RECOVERING, MessageId.RECOVERING_ON_NODE, Message.EMPTY)
                 : onRoute(operation, FAILING_OVER, Message.EMPTY);
-        return Diagnostic.error(what, cause(operation, state), next);
+        return Diagnostic.error(what, cause(operation), next);
     }
 
     /** The problem that the operation's service is blocked because its owner cannot stop it, if that is so. */
@@ -114,7 +117,12 @@ final class ServiceAlerts {
                 repeated(atHome(operation, MessageId.RECOVERED, MessageId.RECOVERED_ON_NODE, took), operation);
             default -> operation.message();
         };
-        var why = isFailure(operation.kind()) ? pastCause(operation, state) : Message.EMPTY;
+        var stop = operation.stopRequest().filter(step -> !Services.isWanted(state, step.subject()));
+        var why = stop.isEmpty() || operation.cause().isEmpty() || operation.kind() == OperationKind.REMOVE
+                ? cause(operation)
+                : Message.joined(List.of(
+                        cause(operation),
+                        staysStopped(stop.get().subject(), stop.get().by())));
         var isRequest = severity == Severity.INFO;
         var missed = isRequest && operation.route().missed();
         return Alert.ended(
@@ -127,30 +135,41 @@ final class ServiceAlerts {
                 operation.endMillis());
     }
 
-    /** The alert that ends an outage when the service runs again, after another operation than the one that began the outage. */
+    /** The alert that ends an outage whose operation an operator has ended by a stop. */
+    static Alert stopped(Alert begun, Operation operation) {
+        var stop = operation.stopRequest().orElseThrow();
+        var text = Diagnostic.error(
+                staysStopped(stop.subject(), stop.by()),
+                cause(operation),
+                Message.of("ark resource start {}", stop.subject()));
+        return Alert.ended(begun.id(), begun.kind(), begun.subject(), text, operation.atMillis(), operation.endMillis())
+                .with(Alert.Outcome.CLOSED);
+    }
+
+    private static Message staysStopped(String tag, String by) {
+        return by.isEmpty()
+                ? Message.of(MessageId.OUTAGE_ENDED_ON_REQUEST, tag)
+                : Message.of(MessageId.OUTAGE_ENDED_BY_OPERATOR, by, tag);
+    }
+
+    /** The alert that ends an outage when the service runs again, if this node lacks the outage's record. */
     static Alert back(Alert begun, long endMillis) {
         var what = Message.of(MessageId.OUTAGE_ENDED, begun.subject(), Span.text(begun.atMillis(), endMillis));
         return end(
                 begun,
-                Diagnostic.error(what, Message.EMPTY, Message.of("ark history --tag {}", begun.subject())),
+                Diagnostic.error(
+                        what, begun.diagnostic().reason(), Message.of("ark history --tag {}", begun.subject())),
                 endMillis);
     }
 
-    /** The alert that ends an outage because the resource should no longer run. */
-    static Alert stopped(Alert begun, String tag, Optional<Operation> last, LogPoint point) {
-        var by = last.filter(operation -> operation.kind() == OperationKind.REMOVE)
-                .map(Operation::by)
-                .orElse("");
-        var start = Message.of("ark resource start {}", tag);
-        var text = !Services.exists(point.state(), tag)
-                ? Diagnostic.error(
+    /** The alert that ends an outage because the resource should no longer run, if this node lacks the outage's record. */
+    static Alert unwanted(Alert begun, String tag, LogPoint point) {
+        var text = Services.exists(point.state(), tag)
+                ? Diagnostic.error(staysStopped(tag, ""), Message.EMPTY, Message.of("ark resource start {}", tag))
+                : Diagnostic.error(
                         Message.of(MessageId.OUTAGE_ENDED_BY_DELETION, tag),
                         Message.EMPTY,
-                        Message.literal("ark history"))
-                : by.isEmpty()
-                        ? Diagnostic.error(Message.of(MessageId.OUTAGE_ENDED_ON_REQUEST, tag), Message.EMPTY, start)
-                        : Diagnostic.error(
-                                Message.of(MessageId.OUTAGE_ENDED_BY_OPERATOR, by, tag), Message.EMPTY, start);
+                        Message.literal("ark history"));
         return end(begun, text, point.atMillis()).with(Alert.Outcome.CLOSED);
     }
 
@@ -158,52 +177,13 @@ final class ServiceAlerts {
         return Alert.ended(begun.id(), begun.kind(), begun.subject(), text, begun.atMillis(), endMillis);
     }
 
-    static boolean isFailure(OperationKind kind) {
-        return kind == OperationKind.FAILOVER || kind == OperationKind.RECOVERY;
-    }
-
     private static AlertKind kind(Operation operation) {
         return operation.kind() == OperationKind.FAILOVER ? AlertKind.FAILOVER : AlertKind.FAILURE;
     }
 
-    /** The cause of an operation: its first failure. For a lost node, it says only that the node is lost. */
-    private static Message cause(Operation operation, ClusterState state) {
-        var first = firstFailure(operation, state);
-        return attributed(
-                first.is(MessageId.NODE_LOST)
-                        ? Message.of(MessageId.NODE_IS_LOST, first.values().getFirst())
-                        : first,
-                operation);
-    }
-
-    /** The cause in the past tense, for an alert that is sent when the service runs again. */
-    private static Message pastCause(Operation operation, ClusterState state) {
-        var first = firstFailure(operation, state);
-        var failure = first.firstPart();
-        if (failure.id() != MessageId.RESOURCE_FAILED) {
-            return cause(operation, state);
-        }
-        var what = Message.of(
-                "{} had failed on {}",
-                failure.values().getFirst(),
-                failure.values().getLast());
-        return attributed(
-                first.equals(failure)
-                        ? what
-                        : Message.of("{}: {}", what, first.values().getLast()),
-                operation);
-    }
-
-    private static Message firstFailure(Operation operation, ClusterState state) {
-        return operation.steps().kept().stream()
-                .filter(event -> event.severity() == Severity.ERROR)
-                .map(ClusterEvent::message)
-                .findFirst()
-                .orElse(placement(operation, state).cause().firstClause());
-    }
-
-    private static Message attributed(Message cause, Operation operation) {
-        return Drills.isActor(operation.by())
+    private static Message cause(Operation operation) {
+        var cause = operation.cause();
+        return Drills.isActor(operation.by()) && !cause.isEmpty()
                 ? Message.of("{} ({})", cause, Message.unstructured(operation.by()))
                 : cause;
     }

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The outages of services after one command. An outage begins with an operation, but lasts through all that replace it, until the service is
- * as the operator wants it: running, or stopped.
+ * The outages of services after one command. An incident follows one operation of the history, and takes its times and its cause from it.
+ * A node that has missed a part of the log knows the outage under another operation, so it follows the incident's resources.
  */
 final class ServiceIncidents {
     private final IncidentTable table;
@@ -38,8 +38,8 @@ final class ServiceIncidents {
     void follow(List<Operation> going, List<Operation> ended) {
         var goingByTag = byTag(going.stream());
         var doneByTag = byTag(ended.stream()
-                .filter(each ->
-                        isReportable(each) && !isRepetitionSummary(each) && each.kind() != OperationKind.CHANGE));
+                .filter(each -> isReportable(each) || each.result() == OperationResult.STOPPED)
+                .filter(each -> !isRepetitionSummary(each) && each.kind() != OperationKind.CHANGE));
         for (var before : table.open(Topic.SERVICE)) {
             var incident = before.lastedUntil(point);
             var operations = of(incident, goingByTag).toList();
@@ -82,21 +82,37 @@ final class ServiceIncidents {
         }
         var subject = new Subject(Topic.SERVICE, wanted.getFirst(), wanted, operation.noticedMillis(), false);
         return Optional.of(Incident.begin(
-                subject, present(operation, operation.id().toString()), Incidents.SHORT_MILLIS, certainty, point));
+                subject,
+                present(operation, operation.id().toString(), operation.atMillis()),
+                Incidents.SHORT_MILLIS,
+                certainty,
+                point));
     }
 
-    private Notice present(Operation operation, String id) {
-        return Notice.single(point.notice("begin " + id), ServiceAlerts.begun(operation, point.state()))
+    private Notice present(Operation operation, Incident incident) {
+        var since = isOwn(incident, operation)
+                ? operation.atMillis()
+                : incident.beginning().alert().atMillis();
+        return present(operation, incident.id(), since);
+    }
+
+    private static boolean isOwn(Incident incident, Operation operation) {
+        return operation.id().toString().equals(incident.id());
+    }
+
+    private Notice present(Operation operation, String id, long sinceMillis) {
+        return Notice.single(point.notice("begin " + id), ServiceAlerts.begun(operation, point.state(), sinceMillis))
                 .with(Audience.of(ServiceAlerts.kinds(operation, point.state()), Severity.ERROR));
     }
 
     private void update(Incident incident, Operation operation) {
-        if (!incident.reported() && operation.kind() == OperationKind.REMOVE) {
+        var isWanted = operation.tags().stream().anyMatch(tag -> Services.isWanted(point.state(), tag.value()));
+        if (!incident.reported() && !isWanted) {
             table.remove(incident);
         } else if (ServiceAlerts.needsOperator(operation, point.state())) {
-            table.put(incident.escalated(present(operation, incident.id())));
-        } else if (ServiceAlerts.isFailure(operation.kind()) || operation.result() == OperationResult.NOWHERE) {
-            table.put(incident.updated(present(operation, incident.id())));
+            table.put(incident.escalated(present(operation, incident)));
+        } else if (isWanted && (operation.kind().isFailure() || operation.result() == OperationResult.NOWHERE)) {
+            table.put(incident.updated(present(operation, incident)));
         } else {
             table.put(incident);
         }
@@ -112,27 +128,32 @@ final class ServiceIncidents {
         if (!incident.reported()) {
             return;
         }
-        var own = last.filter(operation -> operation.id().toString().equals(incident.id()));
-        last.filter(operation ->
-                        own.isPresent() || operation.by().isEmpty() || ServiceAlerts.isFailure(operation.kind()))
+        var own = last.filter(operation -> isOwn(incident, operation));
+        last.filter(operation -> own.isPresent()
+                        || operation.by().isEmpty()
+                        || operation.kind().isFailure())
                 .ifPresent(operation -> covered.add(operation.id()));
         var begun = incident.beginning().alert();
-        var stopped = Stream.concat(
-                        Stream.of(begun.subject()).filter(incident.subject().tags()::contains),
-                        incident.subject().tags().stream())
-                .filter(tag -> !Services.isWanted(point.state(), tag))
-                .findFirst();
-        var alert = stopped.isPresent()
-                ? ServiceAlerts.stopped(begun, stopped.get(), last, point)
-                : own.isPresent()
-                        ? ServiceAlerts.ended(own.get(), point.state(), Severity.ERROR)
-                        : ServiceAlerts.back(begun, point.atMillis());
+        var alert = own.map(operation -> operation.result() == OperationResult.STOPPED
+                        ? ServiceAlerts.stopped(begun, operation)
+                        : ServiceAlerts.ended(operation, point.state(), Severity.ERROR))
+                .orElseGet(() -> endWithoutRecord(incident));
         table.add(incident.beginning().endedBy(point.notice("end " + incident.id()), alert));
+    }
+
+    private Alert endWithoutRecord(Incident incident) {
+        var begun = incident.beginning().alert();
+        var tags = incident.subject().tags();
+        return Stream.concat(Stream.of(begun.subject()).filter(tags::contains), tags.stream())
+                .filter(tag -> !Services.isWanted(point.state(), tag))
+                .findFirst()
+                .map(tag -> ServiceAlerts.unwanted(begun, tag, point))
+                .orElseGet(() -> ServiceAlerts.back(begun, point.atMillis()));
     }
 
     /** Sends a single alert for an operation that was over before an incident had to be reported. */
     private void reportCompleted(Operation operation) {
-        var isFailure = ServiceAlerts.isFailure(operation.kind());
+        var isFailure = operation.kind().isFailure();
         var alert = ServiceAlerts.ended(operation, point.state(), isFailure ? Severity.WARNING : Severity.INFO);
         var isDown = isFailure && !Services.runs(point.state(), operation.subject());
         var id = point.notice("end " + operation.id());

@@ -11,15 +11,18 @@ import io.genericark.alert.Outbox;
 import io.genericark.codec.FormatLevels;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.NodeMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -147,7 +150,8 @@ class AlertLifeCycleTest {
         nodes.ticks(3);
 
         assertThat(assertOneIncident("all", "web").getLast().line())
-                .isEqualTo("INFO: admin stopped web; it stays out of service");
+                .isEqualTo(
+                        "INFO: admin stopped web; it stays out of service: restore of web failed on a: the disk is full");
     }
 
     @Test
@@ -177,7 +181,57 @@ class AlertLifeCycleTest {
         log.inService();
         nodes.ticks(3);
         assertThat(assertOneIncident("all", "web").getLast().line())
-                .isEqualTo("OK: web is in service again after 15 s");
+                .isEqualTo(
+                        "OK: web failed on a and was recovered there in 15 s: web had failed on a: port 80 is closed");
+    }
+
+    @Test
+    void stoppingOnePartEndsNoOutageOfTheRest() throws IOException {
+        var api = new io.genericark.core.Tag("api");
+        log.apply(new Command.CreateResource(Resource.of(api, "api", "api", new TreeMap<>())));
+        List.of(A, B, C)
+                .forEach(node ->
+                        log.apply(new Command.Extend(api, node, node.value().charAt(0))));
+        log.apply(new Command.Depend(api, WEB));
+        log.apply(new Command.Restore(api, null));
+        log.apply(new Command.Report(A, 1, log.epoch(), api, ResourceState.ISP, ""));
+        nodes.ticks(12);
+        log.apply(new Command.GiveUp(A, 1, log.epoch(), api, Action.QUICK_CHECK, "port 81 is closed"));
+        log.released();
+        nodes.ticks(30);
+        log.apply(new Command.Remove(api));
+        nodes.ticks(20);
+        log.inService();
+        nodes.ticks(3);
+
+        var mails = assertOneIncident("moves", "api");
+        assertThat(mails)
+                .extracting(Alert::atMillis)
+                .containsOnly(mails.getFirst().atMillis());
+        assertThat(mails)
+                .extracting(Alert::why)
+                .allMatch(why -> why.startsWith("quickCheck of api failed on a: port 81"));
+        assertThat(mails.getLast().line())
+                .startsWith("OK: api failed over from a to b in 50 s")
+                .endsWith("; admin stopped api; it stays out of service");
+    }
+
+    @Test
+    void aHangAfterARequestIsTheCauseOfItsRecovery() throws IOException {
+        var silence = Message.of(MessageId.SERVICE_SILENT, 2, "no answer in time");
+        log.apply(new Command.Restart(WEB));
+        log.released();
+        log.inService();
+        log.apply(new Command.Report(A, 1, log.epoch(), WEB, ResourceState.ILLSTATE, silence, 0));
+        nodes.ticks(12);
+        log.inService();
+        nodes.ticks(3);
+
+        assertThat(assertOneIncident("failures", "web"))
+                .extracting(Alert::why)
+                .containsExactly(
+                        "resource web has failed on a: no answer to quickCheck, 2 in a row: no answer in time",
+                        "web had failed on a: no answer to quickCheck, 2 in a row: no answer in time");
     }
 
     @Test

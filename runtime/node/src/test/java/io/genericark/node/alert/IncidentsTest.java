@@ -69,7 +69,9 @@ class IncidentsTest {
         log.fail("port 80 is taken");
         log.inService();
 
-        assertThat(due(0)).contains("WARNING: switchover of web from a to b: in service on a, not on b");
+        assertThat(due(0))
+                .contains(
+                        "WARNING: switchover of web from a to b: in service on a, not on b: restore of web failed on b: port 80 is taken");
         assertThat(incidents.notices(log.now))
                 .filteredOn(notice -> notice.alert().kind() == AlertKind.REQUEST)
                 .extracting(notice -> notice.alert().number())

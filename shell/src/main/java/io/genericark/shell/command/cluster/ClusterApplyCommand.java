@@ -1,7 +1,6 @@
 package io.genericark.shell.command.cluster;
 
 import io.genericark.core.Message;
-import io.genericark.core.resource.Resource;
 import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.common.ParameterWarnings;
 import io.genericark.shell.command.common.PlanOptions;
@@ -18,9 +17,7 @@ import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.text.WrittenCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

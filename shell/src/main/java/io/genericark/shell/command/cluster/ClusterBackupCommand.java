@@ -106,9 +106,7 @@ final class ClusterBackupCommand extends Subcommand implements Callable<Integer>
                         .toString(),
                 Version.TEXT,
                 nodes,
-                ClusterExportCommand.text(definition)
-                        .lines()
-                        .toList(),
+                ClusterExportCommand.text(definition).lines().toList(),
                 kits,
                 others(snapshot, kits));
     }

@@ -1,15 +1,15 @@
 package io.genericark.shell.command.cluster;
 
-import io.genericark.shell.session.CommandFailure;
-import io.genericark.core.resource.Resource;
 import io.genericark.admin.AdminReply.Kit;
-import java.util.HashMap;
-import java.util.Map;
+import io.genericark.core.resource.Resource;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.definition.Definition;
+import io.genericark.shell.session.CommandFailure;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -53,7 +53,10 @@ public final class ClusterExportCommand extends Subcommand implements Callable<I
 
     /** The kits that this node can describe now. Resources of the others are exported with all their timeouts, which is as true. */
     private Map<String, Kit> kits(Definition definition) {
-        var names = definition.resources().values().stream().map(Resource::kit).distinct().toList();
+        var names = definition.resources().values().stream()
+                .map(Resource::kit)
+                .distinct()
+                .toList();
         var kits = new HashMap<String, Kit>();
         try {
             for (var name : names) {

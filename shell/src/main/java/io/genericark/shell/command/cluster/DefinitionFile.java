@@ -109,13 +109,7 @@ public final class DefinitionFile {
                             warn.accept(Message.of("warning: {}", Message.of("{}:{}: {}", file, line.number(), slip))));
         }
         if (!text.startsWith(ClusterExportCommand.HEADING.strip())) {
-            return of(
-                    lines,
-                    file.toString(),
-                    new InMemoryCluster(snapshot, kits),
-                    kits,
-                    grammar,
-                    progress);
+            return of(lines, file.toString(), new InMemoryCluster(snapshot, kits), kits, grammar, progress);
         }
         var cluster = new InMemoryCluster(snapshot, kits);
         var definition = ofBackup(text, file.toString(), cluster, kits, grammar, progress);

@@ -1,9 +1,6 @@
 package io.genericark.shell.command.cluster;
 
 import io.genericark.admin.AdminReply.Kit;
-import io.genericark.shell.command.common.NodeParameters;
-import io.genericark.shell.command.common.KitTimeouts;
-import java.util.Optional;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.CreateResource;
@@ -15,6 +12,8 @@ import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.NodeMode;
+import io.genericark.shell.command.common.KitTimeouts;
+import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.syntax.Durations;
 import io.genericark.shell.command.syntax.PolicyTable;
 import io.genericark.shell.definition.Definition;
@@ -26,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;

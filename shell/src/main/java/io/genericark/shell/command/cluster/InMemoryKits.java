@@ -1,19 +1,18 @@
 package io.genericark.shell.command.cluster;
 
-import io.genericark.core.Tag;
-import io.genericark.core.resource.Resource;
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import io.genericark.admin.AdminReply.Kit;
 import io.genericark.admin.AdminReply.KitList;
 import io.genericark.admin.AdminReply.Parameter;
 import io.genericark.admin.AdminRequest;
+import io.genericark.core.Tag;
 import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Resource;
 import io.genericark.kitclient.protocol.AgentParameters;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.NodeAccess;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,7 +133,8 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
                 .toList();
         var policy = existing.values().stream()
                 .filter(resource -> resource.kit().equals(name))
-                .max(Comparator.comparing(resource -> command.indexOf(resource.tag().value()) == 2))
+                .max(Comparator.comparing(
+                        resource -> command.indexOf(resource.tag().value()) == 2))
                 .map(Resource::policy)
                 .orElse(Policy.DEFAULT);
         return new Kit(

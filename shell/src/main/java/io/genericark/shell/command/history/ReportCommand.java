@@ -6,6 +6,7 @@ import io.genericark.admin.ProtectionPeriod;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.history.HistoryGap;
+import io.genericark.core.history.Operation;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.NodeRole;
 import io.genericark.shell.command.common.Json;
@@ -78,13 +79,26 @@ final class ReportCommand extends Subcommand implements Callable<Integer> {
         }
         var periods =
                 protection.answers().values().stream().flatMap(List::stream).toList();
-        var report = MonthReport.of(snapshot, asked, zone, history.operations(), days.answers(), periods, caveats);
+        var report = MonthReport.of(snapshot, asked, zone, known(history), days.answers(), periods, caveats);
         var text = new ReportText(report, page(), zone);
         print(
                 html ? text::html : text::text,
                 () -> Json.document("ark.report/1", report),
                 () -> report.interruptions().stream().map(OperationRow::id).toList());
         return Exit.OK.code();
+    }
+
+    /** A history is incomplete before the oldest operation of a full answer, and before the end of a gap that has no beginning. */
+    private static MonthReport.KnownHistory known(AdminReply.History history) {
+        var operations = history.operations();
+        var cutOff = operations.size() < HistoryCommand.MOST
+                ? 0
+                : operations.stream().mapToLong(Operation::endMillis).min().orElse(0);
+        var since = history.gaps().stream()
+                .filter(gap -> gap.fromMillis() == 0)
+                .mapToLong(HistoryGap::untilMillis)
+                .reduce(cutOff, Math::max);
+        return new MonthReport.KnownHistory(operations, since);
     }
 
     private List<ProtectionPeriod> periods(NodeId node, long fromMillis, long untilMillis) {

@@ -1,6 +1,5 @@
 package io.genericark.shell.command.resource;
 
-import io.genericark.shell.command.common.KitTimeouts;
 import io.genericark.admin.AdminReply;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
@@ -17,6 +16,7 @@ import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.shell.command.cluster.DefinitionFile;
 import io.genericark.shell.command.common.CommandSubmitter.Amendment;
 import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.KitTimeouts;
 import io.genericark.shell.command.common.LocalKits;
 import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.common.ParameterWarnings;

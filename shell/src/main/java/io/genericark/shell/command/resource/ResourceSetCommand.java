@@ -1,6 +1,5 @@
 package io.genericark.shell.command.resource;
 
-import io.genericark.shell.command.common.KitTimeouts;
 import io.genericark.admin.AdminReply.Kit;
 import io.genericark.core.Message;
 import io.genericark.core.Tag;
@@ -10,6 +9,7 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.state.LiveParameters;
 import io.genericark.shell.command.common.CommandSubmitter.Amendment;
 import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.KitTimeouts;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.common.ParameterWarnings;

@@ -1,12 +1,12 @@
 package io.genericark.shell.command.resource;
 
-import io.genericark.shell.command.common.KitTimeouts;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.UnsetParameters;
 import io.genericark.core.resource.Resource;
 import io.genericark.shell.command.common.CommandSubmitter.Amendment;
 import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.KitTimeouts;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.common.ParameterWarnings;

@@ -1,11 +1,11 @@
 package io.genericark.shell.command.syntax;
 
-import java.util.Optional;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import picocli.CommandLine.TypeConversionException;
