@@ -9,6 +9,7 @@ import io.genericark.core.history.OpenOperations;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.history.OperationResult;
+import io.genericark.core.history.PartialOutage;
 import io.genericark.core.kit.ClusterKits;
 import io.genericark.core.kit.KitReport;
 import io.genericark.core.kit.KitVersion;
@@ -135,6 +136,7 @@ public final class FormatLevels {
             new NewProperty(9, Command.ReportDeath.class, "silence", Silence.UNREPORTED),
             new NewProperty(9, Suspicion.class, "lastSign", SignOfLife.UNREPORTED),
             new NewProperty(9, Operation.class, "uncertainMillis", 0L),
+            new NewProperty(11, Operation.class, "partial", PartialOutage.NONE),
             new NewProperty(10, OpenOperations.class, "unconfirmed", List.of()),
             new NewProperty(9, Command.GiveUp.class, "unchanged", null),
             new NewProperty(9, Placement.class, "givingWay", GivingWay.NONE),
@@ -181,6 +183,8 @@ public final class FormatLevels {
             OperationResult.STOPPED,
             11,
             OperationResult.OVERTAKEN,
+            11,
+            OperationResult.PARTIAL,
             11);
 
     /**

@@ -82,7 +82,7 @@ class HistoryCommandTest {
                 .contains(
                         "{\"id\":\"8\",\"kind\":\"FAILOVER\",\"subject\":\"web\",\"text\":\"failover of web from"
                                 + " node-a to node-b: in service\",\"tags\":[\"web\"],\"from\":\"node-a\",\"to\":\"node-b\","
-                                + "\"by\":\"bob\",\"atMillis\":1764003665505,\"tookMillis\":12250,\"tookAtLeastMillis\":12250,\"result\":\"DONE\",\"times\":1}")
+                                + "\"by\":\"bob\",\"atMillis\":1764003665505,\"tookMillis\":12250,\"tookAtLeastMillis\":12250,\"result\":\"DONE\",\"times\":1,\"failedParts\":[],\"cause\":\"node-a is lost\"}")
                 .endsWith("\"gaps\":[]}}\n");
         assertThat(ark("history", "8", "-o", "json").out())
                 .startsWith("{\"format\":\"ark.operation/1\",\"operation\":{\"id\":\"8\",")

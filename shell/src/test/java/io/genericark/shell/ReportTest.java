@@ -12,6 +12,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.history.OperationResult;
+import io.genericark.core.history.PartialOutage;
 import io.genericark.core.history.Steps;
 import io.genericark.rehearsal.RehearsalDay;
 import io.genericark.shell.render.Page;
@@ -137,6 +138,18 @@ class ReportTest extends WithWebService {
         assertThat(november(List.of(first(OperationKind.SWITCHOVER)), 0).services())
                 .extracting(Service::name, Service::availablePercent)
                 .contains(tuple("web", new BigDecimal("99.999")));
+    }
+
+    @Test
+    void theTimeWithoutAPartIsShownApartAndLowersTheAvailability() {
+        var failover = first(OperationKind.FAILOVER);
+        var rest = new PartialOutage(failover.atMillis() + 20_000, new TreeSet<>(Set.of(WEB)));
+        var report = november(List.of(failover.withPartial(rest).withEndMillis(rest.sinceMillis() + 259_180_000)), 0);
+
+        assertThat(report.services())
+                .extracting(Service::name, Service::unplannedMillis, Service::partialMillis, Service::availablePercent)
+                .contains(tuple("web", 20_000L, 259_180_000L, new BigDecimal("90.000")));
+        assertThat(report.interruptions().getFirst().text().text()).contains("it ran in part, without web");
     }
 
     @Test
@@ -290,7 +303,7 @@ class ReportTest extends WithWebService {
                         period(1_050_000, 1_070_000, Set.of(WEB), Set.of())));
         cluster.protectionPeriods.put(FakeCluster.B, List.of(period(1_020_000, 1_050_000, Set.of(WEB), Set.of())));
 
-        assertThat(ark("history report").out()).containsPattern("web +50.0s +[45]\\d.0s");
+        assertThat(ark("history report").out()).containsPattern("web +50.0s +17m 30s");
     }
 
     @Test

@@ -88,7 +88,7 @@ class StoppedServiceTest extends WithWebService {
         ark("resource start web");
 
         assertThat(ark("history report").out())
-                .containsPattern("web +0 +0 +0 +0 +0\n")
+                .containsPattern("web +0 +0 +0 +0 +0 +0 +100.000%\n")
                 .containsSubsequence("not counted as downtime", "remove of web", "restore of web");
         assertThat(ark("history report -o json").out())
                 .containsSubsequence("\"interruptions\":[]", "\"stopsAndStarts\":", "REMOVE", "RESTORE");

@@ -118,10 +118,8 @@ final class HistoryStep {
 
     private SortedSet<Tag> tags(String subject) {
         for (var state : List.of(applied.after(), applied.before())) {
-            for (var tag : state.resources().keySet()) {
-                if (tag.value().equals(subject)) {
-                    return Hierarchies.of(state, tag).members();
-                }
+            if (!subject.isBlank() && state.knows(new Tag(subject))) {
+                return Hierarchies.of(state, new Tag(subject)).members();
             }
         }
         return new TreeSet<>();
@@ -165,7 +163,8 @@ final class HistoryStep {
                 applied.atMillis(),
                 OperationResult.IN_PROGRESS,
                 1,
-                steps);
+                steps,
+                PartialOutage.NONE);
     }
 
     void put(Operation operation, OperationResult result) {

@@ -66,7 +66,8 @@ final class MissedCommands {
                 var now = state.placementOf(hierarchy.key());
                 var known = unclaimed.claim(hierarchy);
                 var operation = ServiceOperations.placed(known != null ? known : begin(hierarchy), hierarchy, now);
-                open.add(operation.at(operation.endMillis(), ServiceOperations.result(now)));
+                operation = operation.withPartial(PartialOutage.of(state, hierarchy, operation));
+                open.add(operation.at(operation.endMillis(), ServiceOperations.result(operation, now)));
             }
         }
     }
@@ -97,6 +98,7 @@ final class MissedCommands {
                 sinceMillis,
                 OperationResult.IN_PROGRESS,
                 1,
-                Steps.of(List.of(why)));
+                Steps.of(List.of(why)),
+                PartialOutage.NONE);
     }
 }

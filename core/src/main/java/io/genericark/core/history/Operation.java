@@ -35,7 +35,8 @@ public record Operation(
         long endMillis,
         OperationResult result,
         int times,
-        Steps steps)
+        Steps steps,
+        PartialOutage partial)
         implements OperationBuilder.With {
     public Operation {
         tags = Collections.unmodifiableSortedSet(tags); // no copy: every command renews all open operations
@@ -107,6 +108,7 @@ public record Operation(
                 .uncertainMillis(kind == OperationKind.UNREACHABLE ? later.endMillis - atMillis : uncertainMillis)
                 .endMillis(later.endMillis)
                 .result(later.result)
+                .partial(PartialOutage.NONE)
                 .times(times + later.times)
                 .steps(steps.plus(later.steps.kept()))
                 .build();

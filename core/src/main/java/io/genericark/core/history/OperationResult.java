@@ -15,9 +15,11 @@ public enum OperationResult {
     /** An operator stopped what was down, so nothing is missing any more. */
     STOPPED,
     /** While only a part was concerned, the rest of its service failed or had to move. */
-    OVERTAKEN;
+    OVERTAKEN,
+    /** The hierarchy runs without a part that has failed. The operation goes on until that runs, too. */
+    PARTIAL;
 
     public boolean isOpen() {
-        return this == IN_PROGRESS || this == NOWHERE;
+        return this == IN_PROGRESS || this == NOWHERE || this == PARTIAL;
     }
 }

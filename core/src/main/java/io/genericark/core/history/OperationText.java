@@ -13,7 +13,9 @@ final class OperationText {
     private OperationText() {}
 
     static Message of(Operation operation) {
-        var outcome = outcome(operation);
+        var outcome = operation.partial().exists() && !operation.result().isOpen()
+                ? Message.of("it ran in part, without {}, and then: {}", missing(operation), outcome(operation))
+                : outcome(operation);
         var once = outcome.equals(NOTHING) ? what(operation) : Message.of("{}: {}", what(operation), outcome);
         return operation.times() == 1 ? once : Message.of("{}, {} times", once, operation.times());
     }
@@ -51,6 +53,7 @@ final class OperationText {
         return switch (operation.result()) {
             case IN_PROGRESS -> operation.kind().isOfNode() ? NOTHING : Message.of("in progress");
             case NOWHERE -> Message.of("not in service on any node");
+            case PARTIAL -> Message.of("it runs in part, without {}", missing(operation));
             case DONE -> done(operation);
             case REPLACED -> Message.of("replaced by another request");
             case STOPPED -> Message.of("ended by a stop");
@@ -58,6 +61,10 @@ final class OperationText {
             case ABANDONED -> Message.of("given up before anything was stopped");
             case UNKNOWN -> Message.of("this node does not know how it ended");
         };
+    }
+
+    private static Message missing(Operation operation) {
+        return Message.words(operation.partial().down());
     }
 
     private static Message done(Operation operation) {

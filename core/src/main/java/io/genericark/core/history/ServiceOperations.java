@@ -5,6 +5,7 @@ import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.placement.PartPause;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlannedMove;
@@ -12,8 +13,10 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.PausedParts;
 import io.genericark.core.state.QuorumEnd;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,7 +63,10 @@ final class ServiceOperations {
         var after = step.applied.after();
         var before = earlier.placementOf(hierarchy.key());
         var now = after.placementOf(hierarchy.key());
-        if (ongoing != null && request != null && request.isNew(earlier)) {
+        if (ongoing != null && PartialOutage.isOvertaken(step.applied, hierarchy)) {
+            step.put(ongoing, OperationResult.OVERTAKEN);
+            ongoing = null;
+        } else if (ongoing != null && request != null && request.isNew(earlier)) {
             if (earlier.has(Feature.LASTING_OUTAGES) && isDown(earlier, hierarchy)) {
                 ongoing = redirected(ongoing, request, step.applied.atMillis());
             } else {
@@ -97,7 +103,7 @@ final class ServiceOperations {
                 .anyMatch(tag -> owner == null || !isInDesiredState(state, tag, owner));
     }
 
-    private static boolean isWanted(ClusterState state, Tag tag) {
+    static boolean isWanted(ClusterState state, Tag tag) {
         var resource = state.resources().get(tag);
         return resource != null && resource.wanted();
     }
@@ -158,11 +164,14 @@ final class ServiceOperations {
         if (ongoing == null && !step.datedBack.contains(hierarchy.key())) {
             step.unconfirmed.noteIfDatedByOthers(step.applied, operation);
         }
+        operation = operation.withPartial(PartialOutage.of(after, hierarchy, operation));
         if (reached) {
             var result = hasEndedByStop(after, hierarchy, operation) ? OperationResult.STOPPED : OperationResult.DONE;
             step.put(endedAtHome(operation), result, OutageTimes.endMillis(step.applied, hierarchy));
         } else {
-            step.put(isNews ? OutageTimes.whileUnanswered(step.applied, before, operation) : operation, result(now));
+            step.put(
+                    isNews ? OutageTimes.whileUnanswered(step.applied, before, operation) : operation,
+                    result(operation, now));
         }
     }
 
@@ -180,7 +189,7 @@ final class ServiceOperations {
      * The move that is being prepared, before its first pause. Only the first attempts of a move are an operation: one that is refused for
      * days would fill the history.
      */
-    private static Optional<PlannedMove> preparing(Placement placement) {
+    static Optional<PlannedMove> preparing(Placement placement) {
         return placement.preparing().filter(move -> move.retries() == 0);
     }
 
@@ -202,7 +211,10 @@ final class ServiceOperations {
     }
 
     /** The result so far of an operation that has not ended. */
-    static OperationResult result(Placement now) {
+    static OperationResult result(Operation operation, Placement now) {
+        if (operation.partial().exists()) {
+            return OperationResult.PARTIAL;
+        }
         return now.phase() == Phase.OUT ? OperationResult.NOWHERE : OperationResult.IN_PROGRESS;
     }
 
@@ -226,7 +238,9 @@ final class ServiceOperations {
     private static boolean isInDesiredState(ClusterState state, Tag tag, NodeId owner) {
         var there = state.statusOf(tag, owner).state();
         return isWanted(state, tag)
-                ? there.inService() && !state.replicationOf(tag).awaitsFirstCommit()
+                ? there.inService()
+                        && PausedParts.isToRun(state, tag)
+                        && !state.replicationOf(tag).awaitsFirstCommit()
                 : there == ResourceState.OSU || there == ResourceState.OSF;
     }
 
@@ -299,7 +313,11 @@ final class ServiceOperations {
             return planned.get() == PlannedMove.Kind.SWITCHBACK ? OperationKind.SWITCHBACK : OperationKind.SWITCHOVER;
         }
         if (now.phase() != Phase.RELEASING) {
-            return now.epoch() == before.epoch() ? OperationKind.RECOVERY : OperationKind.FAILOVER;
+            var isRestart = !now.parts()
+                    .paused(pause -> pause.stage() == PartPause.Stage.RESTART)
+                    .isEmpty();
+            var atHome = isRestart ? OperationKind.RESTART : OperationKind.RECOVERY;
+            return now.epoch() == before.epoch() ? atHome : OperationKind.FAILOVER;
         }
         if (after.isStopped() || QuorumEnd.announcedBy(after).isPresent()) {
             return OperationKind.SWITCHOVER;
@@ -373,9 +391,9 @@ final class ServiceOperations {
                 : step.before.stepsOf(owner).kept();
     }
 
-    /** The subjects whose events are steps of the operation: the resources, and the nodes when the hierarchy moves. */
+    /** The subjects whose events are steps of the operation: the service, its resources, and the nodes when the hierarchy moves. */
     private static Set<String> subjects(Hierarchy hierarchy, Placement before, Placement now) {
-        var subjects = new TreeSet<String>();
+        var subjects = new TreeSet<>(Set.of(hierarchy.name().value()));
         hierarchy.members().forEach(tag -> subjects.add(tag.value()));
         if (before.phase() != now.phase()
                 || before.epoch() != now.epoch()
@@ -432,8 +450,10 @@ final class ServiceOperations {
          * Whether it moves the hierarchy, or changes what is wanted. The restore of what has failed on every node does neither.
          */
         boolean isNew(ClusterState before) {
-            var wanted = isWanted(before, tag);
-            return kind == OperationKind.RESTORE ? !wanted : kind != OperationKind.REMOVE || wanted;
+            Set<Tag> named =
+                    before.isServiceName(tag) ? Hierarchies.of(before, tag).members() : Set.of(tag);
+            return kind.isPlanned()
+                    || named.stream().anyMatch(each -> isWanted(before, each) == (kind == OperationKind.REMOVE));
         }
     }
 }

@@ -33,7 +33,8 @@ class RepetitionTest {
                 atMillis + millis,
                 OperationResult.DONE,
                 1,
-                Steps.NONE);
+                Steps.NONE,
+                PartialOutage.NONE);
         kept.addAll(Repetition.deduplicate(repetitions, List.of(operation), atMillis + millis));
     }
 

@@ -7,6 +7,7 @@ import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationId;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.history.OperationResult;
+import io.genericark.core.history.PartialOutage;
 import io.genericark.core.history.Route;
 import io.genericark.core.history.Steps;
 import java.util.List;
@@ -51,6 +52,7 @@ class HistoryOrderTest {
                 (MONTH + endMinute) * 60_000,
                 OperationResult.DONE,
                 1,
-                new Steps(List.of(), 0));
+                new Steps(List.of(), 0),
+                PartialOutage.NONE);
     }
 }

@@ -3,6 +3,7 @@ package io.genericark.shell.render;
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.history.HistoryGap;
+import io.genericark.core.history.OperationResult;
 import io.genericark.core.history.Steps;
 import io.genericark.shell.render.Paint.Tone;
 import io.genericark.shell.view.HistoryView;
@@ -123,6 +124,9 @@ public final class HistoryText {
     }
 
     private static Tone tone(OperationRow row) {
-        return row.result().equals("NOWHERE") ? Tone.BAD : Tone.PLAIN;
+        var result = OperationResult.valueOf(row.result());
+        return result == OperationResult.NOWHERE
+                ? Tone.BAD
+                : result == OperationResult.PARTIAL ? Tone.WARNING : Tone.PLAIN;
     }
 }

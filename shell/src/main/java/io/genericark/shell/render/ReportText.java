@@ -49,6 +49,7 @@ public record ReportText(MonthReport report, Page page, ZoneId zone) {
                                 "SWITCHOVERS",
                                 "DOWN",
                                 "PLANNED DOWN",
+                                "PARTLY DOWN",
                                 "AVAILABLE"),
                         report.services(),
                         each -> List.of(
@@ -58,6 +59,7 @@ public record ReportText(MonthReport report, Page page, ZoneId zone) {
                                 each.switchovers(),
                                 length(each.unplannedAtLeastMillis(), each.unplannedMillis()),
                                 length(each.plannedMillis(), each.plannedMillis()),
+                                length(each.partialMillis(), each.partialMillis()),
                                 each.availablePercent() == null ? "-" : each.availablePercent() + "%")),
                 Section.of(
                         page.translate("Time without protection"),

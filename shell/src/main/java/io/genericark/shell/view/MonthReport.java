@@ -55,8 +55,9 @@ public record MonthReport(
      * Downtime is the time from the last sign of life until the service ran again, within the month. What a drill has caused is planned.
      *
      * @param unplannedAtLeastMillis less than {@code unplannedMillis} if it is not known exactly when an outage began
+     * @param partialMillis for how long it ran without a part that had failed
      * @param existedMillis for how much of the month the service existed, and the history is known
-     * @param availablePercent the share of that time without any downtime, planned or not; null if there is no such time
+     * @param availablePercent the share of that time without any downtime, whether planned, partial or neither; null if there is no such time
      */
     public record Service(
             String name,
@@ -66,6 +67,7 @@ public record MonthReport(
             long unplannedMillis,
             long unplannedAtLeastMillis,
             long plannedMillis,
+            long partialMillis,
             long existedMillis,
             @Nullable BigDecimal availablePercent) {}
 
@@ -172,6 +174,7 @@ public record MonthReport(
                 down.unplanned().within(month).millis(),
                 down.surelyUnplanned().within(month).millis(),
                 down.planned().within(month).millis(),
+                down.partial().within(month).millis(),
                 existed.millis(),
                 percent(existed.millis() - down.all().within(existed).millis(), existed.millis()));
     }

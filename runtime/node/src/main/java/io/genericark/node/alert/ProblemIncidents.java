@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The problems of the cluster after one command. One begins when it has lasted, and ends when it has been gone for as long, so a finding
@@ -29,14 +30,16 @@ final class ProblemIncidents {
     private final IncidentTable table;
     private final LogPoint point;
 
-    /** Resources whose outage has an incident already. */
+    /** Resources and services whose outage has an incident already. */
     private final Set<String> told;
 
     ProblemIncidents(IncidentTable table, LogPoint point) {
         this.table = table;
         this.point = point;
         told = table.open(Topic.SERVICE).stream()
-                .flatMap(incident -> incident.subject().tags().stream())
+                .flatMap(incident -> Stream.concat(
+                        incident.subject().tags().stream(),
+                        Stream.of(incident.beginning().alert().subject())))
                 .collect(Collectors.toSet());
     }
 

@@ -6,6 +6,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.Severity;
+import io.genericark.core.Tag;
 import io.genericark.core.drill.Drills;
 import io.genericark.core.health.ClusterView;
 import io.genericark.core.health.Problem;
@@ -41,7 +42,9 @@ final class ServiceAlerts {
     static boolean isOutage(Operation operation, ClusterState state) {
         var unasked =
                 operation.kind() == OperationKind.RESTORE && operation.by().isEmpty();
-        return operation.kind().isFailure() || (isNowhere(operation) && (unasked || needsOperator(operation, state)));
+        return operation.kind().isFailure()
+                || isPartial(operation)
+                || (isNowhere(operation) && (unasked || needsOperator(operation, state)));
     }
 
     /**
@@ -61,6 +64,9 @@ final class ServiceAlerts {
         if (isNowhere(operation)) {
             return Diagnostic.error(Message.of(MessageId.SERVICE_DOWN, name), obstacle(operation, state), next);
         }
+        if (isPartial(operation)) {
+            return inPart(operation, state);
+        }
         var held = exists(operation, state)
                 ? ServiceProblems.failedInMaintenance(
                         ClusterView.withoutClock(state),
@@ -75,6 +81,23 @@ final class ServiceAlerts {
         return Diagnostic.error(what, cause(operation), next);
     }
 
+    /** The status has the severity and the advice, until the failed part runs and only what needs it is missing. */
+    private static Diagnostic inPart(Operation operation, ClusterState state) {
+        var service = Hierarchies.of(state, operation.tags().first());
+        var what = Message.of(
+                MessageId.RUNS_IN_PART,
+                operation.subject(),
+                operation.route().to(),
+                Message.words(operation.partial().down()));
+        var problem = ServiceProblems.inPart(ClusterView.withoutClock(state), service);
+        if (problem.isEmpty()) {
+            return Diagnostic.error(what, cause(operation), next(operation, state));
+        }
+        var status = problem.get().diagnostic();
+        var why = operation.failures().parts().isEmpty() ? status.reason() : cause(operation);
+        return new Diagnostic(status.severity(), status.title(), why, status.advice());
+    }
+
     /** The problem that the operation's service is blocked because its owner cannot stop it, if that is so. */
     private static Optional<Diagnostic> blocked(Operation operation, ClusterState state) {
         return exists(operation, state)
@@ -86,7 +109,9 @@ final class ServiceAlerts {
 
     /** The alert kinds of an operation. A failover that has come to a halt is a failure too. */
     static List<AlertKind> kinds(Operation operation, ClusterState state) {
-        var isHalted = isNowhere(operation) || blocked(operation, state).isPresent();
+        var isHalted = isNowhere(operation)
+                || isPartial(operation)
+                || blocked(operation, state).isPresent();
         return isHalted && kind(operation) == AlertKind.FAILOVER
                 ? List.of(AlertKind.FAILOVER, AlertKind.FAILURE)
                 : List.of(kind(operation));
@@ -95,8 +120,13 @@ final class ServiceAlerts {
     /** Whether only an operator can end the outage, or soon will have to, so that nothing is gained by delaying the alert. */
     static boolean needsOperator(Operation operation, ClusterState state) {
         return blocked(operation, state).isPresent()
+                || isPartial(operation)
                 || (isNowhere(operation)
                         && (!placement(operation, state).failedOn().isEmpty() || isQuestion(operation, state)));
+    }
+
+    private static boolean isPartial(Operation operation) {
+        return operation.result() == OperationResult.PARTIAL;
     }
 
     private static boolean isNowhere(Operation operation) {
@@ -111,13 +141,15 @@ final class ServiceAlerts {
     static Alert ended(Operation operation, ClusterState state, Severity severity) {
         var name = operation.subject();
         var took = Span.text(operation.atMillis(), operation.endMillis());
-        var what = switch (operation.kind()) {
-            case FAILOVER -> repeated(onRoute(operation, FAILED_OVER, took), operation);
-            case RECOVERY ->
-                repeated(atHome(operation, MessageId.RECOVERED, MessageId.RECOVERED_ON_NODE, took), operation);
-            default -> operation.message();
-        };
-        var stop = operation.stopRequest().filter(step -> !Services.isWanted(state, step.subject()));
+        var what = operation.partial().exists()
+                ? Message.of(MessageId.OUTAGE_ENDED, name, took)
+                : switch (operation.kind()) {
+                    case FAILOVER -> repeated(onRoute(operation, FAILED_OVER, took), operation);
+                    case RECOVERY ->
+                        repeated(atHome(operation, MessageId.RECOVERED, MessageId.RECOVERED_ON_NODE, took), operation);
+                    default -> operation.message();
+                };
+        var stop = operation.stopRequest().filter(step -> isStopped(state, new Tag(step.subject())));
         var why = stop.isEmpty() || operation.cause().isEmpty() || operation.kind() == OperationKind.REMOVE
                 ? cause(operation)
                 : Message.joined(List.of(
@@ -144,6 +176,17 @@ final class ServiceAlerts {
                 Message.of("ark resource start {}", stop.subject()));
         return Alert.ended(begun.id(), begun.kind(), begun.subject(), text, operation.atMillis(), operation.endMillis())
                 .with(Alert.Outcome.CLOSED);
+    }
+
+    /** The alert that ends a partial outage because the rest of the service is interrupted, which is an incident of its own. */
+    static Alert overtaken(Alert begun, Operation operation) {
+        var text = Diagnostic.error(operation.message(), cause(operation), Message.of("ark why {}", begun.subject()));
+        return end(begun, text, operation.endMillis()).with(Alert.Outcome.CLOSED);
+    }
+
+    private static boolean isStopped(ClusterState state, Tag tag) {
+        var resource = state.resources().get(tag);
+        return resource != null && !resource.wanted();
     }
 
     private static Message staysStopped(String tag, String by) {

@@ -40,10 +40,18 @@ final class ServiceIncidents {
         var doneByTag = byTag(ended.stream()
                 .filter(each -> isReportable(each) || each.result() == OperationResult.STOPPED)
                 .filter(each -> !isRepetitionSummary(each) && each.kind() != OperationKind.CHANGE));
+        var overtakenByTag = byTag(ended.stream()
+                .filter(each -> each.result() == OperationResult.OVERTAKEN
+                        && each.partial().exists())
+                .filter(each -> !isRepetitionSummary(each)));
         for (var before : table.open(Topic.SERVICE)) {
             var incident = before.lastedUntil(point);
             var operations = of(incident, goingByTag).toList();
-            if (operations.isEmpty()) {
+            var overtaken = of(incident, overtakenByTag).findFirst();
+            if (overtaken.isPresent()) {
+                table.remove(incident);
+                addEnd(incident, ServiceAlerts.overtaken(incident.beginning().alert(), overtaken.get()));
+            } else if (operations.isEmpty()) {
                 end(incident, of(incident, doneByTag).findFirst());
             } else {
                 operations.forEach(operation -> covered.add(operation.id()));
@@ -101,8 +109,10 @@ final class ServiceIncidents {
     }
 
     private Notice present(Operation operation, String id, long sinceMillis) {
-        return Notice.single(point.notice("begin " + id), ServiceAlerts.begun(operation, point.state(), sinceMillis))
-                .with(Audience.of(ServiceAlerts.kinds(operation, point.state()), Severity.ERROR));
+        var alert = ServiceAlerts.begun(operation, point.state(), sinceMillis);
+        var severity = operation.result() == OperationResult.PARTIAL ? alert.severity() : Severity.ERROR;
+        return Notice.single(point.notice("begin " + id), alert)
+                .with(Audience.of(ServiceAlerts.kinds(operation, point.state()), severity));
     }
 
     private void update(Incident incident, Operation operation) {
@@ -134,21 +144,29 @@ final class ServiceIncidents {
                         || operation.kind().isFailure())
                 .ifPresent(operation -> covered.add(operation.id()));
         var begun = incident.beginning().alert();
-        var alert = own.map(operation -> operation.result() == OperationResult.STOPPED
-                        ? ServiceAlerts.stopped(begun, operation)
-                        : ServiceAlerts.ended(operation, point.state(), Severity.ERROR))
-                .orElseGet(() -> endWithoutRecord(incident));
-        table.add(incident.beginning().endedBy(point.notice("end " + incident.id()), alert));
+        if (own.isEmpty()) {
+            addEnd(incident, endWithoutRecord(incident));
+        } else if (own.get().result() == OperationResult.STOPPED) {
+            addEnd(incident, ServiceAlerts.stopped(begun, own.get()));
+        } else {
+            var severity = incident.beginning().audience().severity();
+            addEnd(incident, ServiceAlerts.ended(own.get(), point.state(), severity));
+        }
+    }
+
+    private void addEnd(Incident incident, Alert end) {
+        table.add(incident.beginning().endedBy(point.notice("end " + incident.id()), end));
     }
 
     private Alert endWithoutRecord(Incident incident) {
         var begun = incident.beginning().alert();
         var tags = incident.subject().tags();
-        return Stream.concat(Stream.of(begun.subject()).filter(tags::contains), tags.stream())
+        var stopped = Stream.concat(Stream.of(begun.subject()).filter(tags::contains), tags.stream())
                 .filter(tag -> !Services.isWanted(point.state(), tag))
-                .findFirst()
-                .map(tag -> ServiceAlerts.unwanted(begun, tag, point))
-                .orElseGet(() -> ServiceAlerts.back(begun, point.atMillis()));
+                .findFirst();
+        return stopped.isPresent()
+                ? ServiceAlerts.unwanted(begun, stopped.get(), point)
+                : ServiceAlerts.back(begun, point.atMillis());
     }
 
     /** Sends a single alert for an operation that was over before an incident had to be reported. */

@@ -185,8 +185,8 @@ class AlertLifeCycleTest {
                         "OK: web failed on a and was recovered there in 15 s: web had failed on a: port 80 is closed");
     }
 
-    @Test
-    void stoppingOnePartEndsNoOutageOfTheRest() throws IOException {
+    /** Adds a running part that needs web, and calls their service hub. */
+    private io.genericark.core.Tag addPart() throws IOException {
         var api = new io.genericark.core.Tag("api");
         log.apply(new Command.CreateResource(Resource.of(api, "api", "api", new TreeMap<>())));
         List.of(A, B, C)
@@ -195,7 +195,14 @@ class AlertLifeCycleTest {
         log.apply(new Command.Depend(api, WEB));
         log.apply(new Command.Restore(api, null));
         log.apply(new Command.Report(A, 1, log.epoch(), api, ResourceState.ISP, ""));
+        log.apply(new Command.RenameService(WEB, new io.genericark.core.Tag("hub")));
         nodes.ticks(12);
+        return api;
+    }
+
+    @Test
+    void stoppingOnePartEndsNoOutageOfTheRest() throws IOException {
+        var api = addPart();
         log.apply(new Command.GiveUp(A, 1, log.epoch(), api, Action.QUICK_CHECK, "port 81 is closed"));
         log.released();
         nodes.ticks(30);
@@ -204,7 +211,7 @@ class AlertLifeCycleTest {
         log.inService();
         nodes.ticks(3);
 
-        var mails = assertOneIncident("moves", "api");
+        var mails = assertOneIncident("moves", "hub");
         assertThat(mails)
                 .extracting(Alert::atMillis)
                 .containsOnly(mails.getFirst().atMillis());
@@ -212,8 +219,25 @@ class AlertLifeCycleTest {
                 .extracting(Alert::why)
                 .allMatch(why -> why.startsWith("quickCheck of api failed on a: port 81"));
         assertThat(mails.getLast().line())
-                .startsWith("OK: api failed over from a to b in 50 s")
+                .startsWith("OK: hub failed over from a to b in 50 s")
                 .endsWith("; admin stopped api; it stays out of service");
+    }
+
+    @Test
+    void aPartThatIsDownIsOneIncidentUntilItRuns() throws IOException {
+        var api = addPart();
+        List.of(B, C).forEach(node -> log.apply(new Command.Unextend(api, node)));
+        log.apply(new Command.GiveUp(A, 1, log.epoch(), api, Action.QUICK_CHECK, "port 81 is closed"));
+        nodes.ticks(70);
+        log.apply(new Command.Restore(api, null));
+        log.apply(new Command.Report(A, 1, log.epoch(), api, ResourceState.ISP, ""));
+        nodes.ticks(3);
+
+        assertThat(assertOneIncident("failures", "hub"))
+                .extracting(Alert::line)
+                .containsExactly(
+                        "ERROR: hub runs only in part on a (down: api): quickCheck of api failed on a: port 81 is closed",
+                        "OK: hub is in service again after 70 s: quickCheck of api failed on a: port 81 is closed");
     }
 
     @Test
