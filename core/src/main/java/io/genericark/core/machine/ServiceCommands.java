@@ -74,7 +74,9 @@ final class ServiceCommands {
             }
             tx.info(c.tag(), MessageId.RESTORE_REQUESTED_ON_NODE, c.tag(), c.on());
         }
-        PartialServices.retryNow(tx, hierarchy, Hierarchies.withDescendants(tx.state(), c.tag()));
+        var started = Hierarchies.withDescendants(tx.state(), c.tag());
+        PartialServices.retryNow(tx, hierarchy, started);
+        PartialServices.callOffBlockedRestarts(tx, hierarchy, started);
         ReleaseConfirmations.asked(tx, hierarchy);
         if (c.on() == null || c.on().equals(placement.owner())) {
             BlockedReleases.maybeCallOff(tx, hierarchy);

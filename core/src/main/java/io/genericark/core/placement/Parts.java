@@ -48,9 +48,8 @@ public record Parts(SortedMap<Tag, PartPause> pauses, SortedMap<NodeId, SortedSe
         return new Parts(SortedMaps.without(pauses, tag), failed);
     }
 
-    public Parts withFailure(NodeId node, Tag tag) {
-        var all = new TreeSet<>(failedOn(node));
-        all.add(tag);
+    public Parts withFailures(NodeId node, SortedSet<Tag> tags) {
+        var all = new TreeSet<>(tags);
         return new Parts(pauses, SortedMaps.with(failed, node, Collections.unmodifiableSortedSet(all)));
     }
 

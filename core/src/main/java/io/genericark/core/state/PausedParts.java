@@ -73,6 +73,11 @@ public final class PausedParts {
                 state, tag, each -> state.policies().rules().failoverOf(each).critical());
     }
 
+    /** Whether the resource is paused when it fails, even if another node could run it. */
+    public static boolean isMinor(ClusterState state, Tag tag) {
+        return !isCritical(state, tag) && canPause(state, tag);
+    }
+
     /** Whether a pause of the resource would stop a primary. That tells its replicas that no write follows, so only an election may start it again. */
     public static boolean wouldStopAPrimary(ClusterState state, Tag tag) {
         return isAnyAffected(state, tag, each -> state.replicationOf(each).isOn());

@@ -19,6 +19,7 @@ import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.PausedParts;
 import io.genericark.core.state.Scope;
 import java.util.List;
 import java.util.Objects;
@@ -82,7 +83,8 @@ final class MovePreparations {
                 SortedMaps.with(move.neighbours(), moving.key(), move.to()).entrySet()) {
             for (var resource : wanted(step, leg.getKey())) {
                 longest = Math.max(longest, resource.policy().timeoutMillis(Action.PREPARE_MOVE));
-                if (isAwaited && (leg.getValue().equals(step.self) || isOwner(step, resource.tag()))) {
+                var runsHere = isOwner(step, resource.tag()) && PausedParts.isToRun(step.cluster, resource.tag());
+                if (isAwaited && (leg.getValue().equals(step.self) || runsHere)) {
                     running.put(start(step, resource), resource.tag());
                 }
             }

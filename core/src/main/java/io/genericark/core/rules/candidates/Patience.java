@@ -14,6 +14,7 @@ import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.PausedParts;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
  * another candidate has not been tried      ten seconds
  * all other candidates have given way       twice as long; then they take turns without a pause, and every second round doubles the time
  * there is no other candidate               its whole timeout, after which it fails
+ * the resource is not critical              the same
  * </pre>
  *
  * Giving way is a failure like any other, with a release and a new epoch, so it needs no safety rule of its own. The times double so that a
@@ -44,6 +46,9 @@ public final class Patience {
         var resource = state.resources().get(tag);
         var owner = placement.owner();
         if (!state.has(Feature.GIVING_WAY) || resource == null || owner == null || placement.phase() != Phase.PLACED) {
+            return OptionalLong.empty();
+        }
+        if (PausedParts.isMinor(state, tag)) {
             return OptionalLong.empty();
         }
         var hierarchy = Hierarchies.of(state, tag);

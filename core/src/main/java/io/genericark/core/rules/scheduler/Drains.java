@@ -17,6 +17,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Drain;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.PausedParts;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -101,7 +102,8 @@ public final class Drains {
                 .filter(id -> before.phase() == Phase.RELEASING
                         && tx.state().isCurrent(id, before.incarnation())
                         && isSafe(tx, tx.node(id))
-                        && !tx.placement(hierarchy).failedOn().containsKey(id)
+                        && (!tx.placement(hierarchy).failedOn().containsKey(id)
+                                || PausedParts.hasRunInPart(tx.state(), hierarchy, id))
                         && !KitCompatibility.of(tx.state(), hierarchy, id).isObstacle()
                         && Candidates.inability(tx.state(), hierarchy, id, EnumSet.of(NodeMode.STANDBY)) == null);
     }

@@ -19,6 +19,7 @@ import io.genericark.core.rules.Preconditions;
 import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.rules.candidates.KitCompatibility;
+import io.genericark.core.rules.releases.BlockedStops;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.PausedParts;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Lets a service run in part rather than not at all. When the owner gives a resource up, the first row that applies decides:
@@ -45,8 +47,8 @@ import java.util.TreeMap;
  * In a <i>pause</i> the owner stops the resource and what needs it, and later asks to start them again. A restart of one resource is a pause
  * without a wait. The owner and the epoch stay, so a pause needs no safety rule of its own.
  *
- * <p>The search ends: each failure takes a node out of the second row, and a move by the third gains a resource, while a node's known
- * failures only grow.
+ * <p>The search ends: each failure takes a node out of the second row, and a move by the third leaves a node on which less is known
+ * to run than on its target.
  */
 public final class PartialServices {
 
@@ -71,8 +73,7 @@ public final class PartialServices {
 
     /** Pauses a resource whose failure is not worth a failover. False, and without effect, for any other. */
     public static boolean maybePauseMinor(ClusterTransaction tx, Hierarchy hierarchy, Tag tag) {
-        var state = tx.state();
-        var isMinor = PausedParts.canPause(state, tag) && !PausedParts.isCritical(state, tag);
+        var isMinor = PausedParts.isMinor(tx.state(), tag);
         if (isMinor) {
             pause(tx, hierarchy, tag);
         }
@@ -82,7 +83,10 @@ public final class PartialServices {
     /** Decides what follows the failure of a critical resource, which the placement has recorded for its owner. */
     public static void failed(ClusterTransaction tx, Hierarchy hierarchy, Tag tag, NodeId owner, Message why) {
         if (hierarchy.members().size() > 1) {
-            tx.placement(hierarchy, p -> p.withParts(p.parts().withFailure(owner, tag)));
+            var known = new TreeSet<>(tx.placement(hierarchy).parts().failedOn(owner));
+            known.removeIf(each -> tx.before.statusOf(each, owner).state().inService());
+            known.add(tag);
+            tx.placement(hierarchy, p -> p.withParts(p.parts().withFailures(owner, known)));
         }
         var state = tx.state();
         var isAnotherLeft = Candidates.isAnotherLeft(state, hierarchy);
@@ -207,6 +211,18 @@ public final class PartialServices {
         });
     }
 
+    /** Ends the restarts of these resources that a failed stop has blocked, so that the owner starts what it has stopped. */
+    public static void callOffBlockedRestarts(ClusterTransaction tx, Hierarchy hierarchy, Set<Tag> tags) {
+        var placement = tx.placement(hierarchy);
+        for (var tag : placement.parts().paused(pause -> pause.stage() == Stage.RESTART)) {
+            if (tags.contains(tag)
+                    && Hierarchies.withAncestors(tx.state(), tag).stream()
+                            .anyMatch(placement.release().blocked()::containsKey)) {
+                tx.placement(hierarchy, p -> p.withParts(p.parts().without(tag)));
+            }
+        }
+    }
+
     /** Ends the pauses of resources that run again, were stopped, or have left the hierarchy. */
     static void settle(ClusterTransaction tx, Hierarchy hierarchy) {
         var placement = tx.placement(hierarchy);
@@ -247,7 +263,7 @@ public final class PartialServices {
     static boolean maybeLeave(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
         var placement = tx.placement(hierarchy);
         var waiting = placement.parts().paused(pause -> pause.stage() == Stage.FAILED);
-        if (waiting.isEmpty()) {
+        if (waiting.isEmpty() || wouldBeBlocked(tx.state(), hierarchy)) {
             return false;
         }
         var state = tx.state();
@@ -265,6 +281,12 @@ public final class PartialServices {
         tx.placement(hierarchy, p -> p.failedOn(owner, p.failedOn().getOrDefault(owner, why)));
         PlacementScheduler.release(tx, hierarchy, null, why);
         return true;
+    }
+
+    /** Whether a release would only stop what runs, because a part cannot be stopped and its node is not shut down for that. */
+    private static boolean wouldBeBlocked(ClusterState state, Hierarchy hierarchy) {
+        return !state.placementOf(hierarchy.key()).release().blocked().isEmpty()
+                && (state.fencing() == null || BlockedStops.withPolicy(state).noneMatch(hierarchy.members()::contains));
     }
 
     private static void put(ClusterTransaction tx, Hierarchy hierarchy, Tag tag, PartPause pause) {

@@ -31,6 +31,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.PausedParts;
 import io.genericark.core.state.QuorumEnd;
 import java.util.ArrayList;
 import java.util.Objects;
@@ -312,6 +313,11 @@ public final class PlacementScheduler {
     }
 
     static void release(ClusterTransaction tx, Hierarchy hierarchy, @Nullable NodeId target, Message why) {
+        if (target != null
+                && target.equals(tx.placement(hierarchy).owner())
+                && !PausedParts.failed(tx.state(), hierarchy).isEmpty()) {
+            tx.placement(hierarchy, p -> p.cleared(target)); // or else it could not return there
+        }
         tx.placement(hierarchy, p -> p.releasing(target, why, tx.atMillis));
         if (!tx.keeps(Safeguard.RELEASE_BEFORE_MOVE)) {
             tx.placement(hierarchy, p -> p.out(why, tx.atMillis));
