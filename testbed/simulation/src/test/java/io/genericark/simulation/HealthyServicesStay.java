@@ -9,15 +9,18 @@ import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.Effect;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.StepResult;
+import io.genericark.core.placement.PartPause;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Switchback;
+import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.rules.candidates.ColocationConstraints;
 import io.genericark.core.rules.fencing.FailedStops;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.PausedParts;
 import io.genericark.core.state.QuorumEnd;
 import java.util.HashSet;
 import java.util.Objects;
@@ -56,10 +59,8 @@ final class HealthyServicesStay implements Invariant {
     }
 
     private static boolean isKept(ClusterState state, Tag tag, Machine owner) {
-        var resource = state.resources().get(tag);
         var placement = state.placementOf(tag);
-        return resource != null
-                && resource.wanted()
+        return PausedParts.isToRun(state, tag)
                 && owner.id.equals(placement.owner())
                 && placement.phase() != Phase.RELEASING;
     }
@@ -71,7 +72,13 @@ final class HealthyServicesStay implements Invariant {
             when Hierarchies.withAncestors(before, c.tag()).contains(tag) -> true;
             case Command.Switchover c when members.contains(c.tag()) -> true;
             case Command.SwitchoverDue c when members.contains(c.tag()) -> true;
-            case Command.Restart c when members.contains(c.tag()) -> true;
+            case Command.Restart c
+            when after.placementOf(tag).phase() == Phase.RELEASING
+                    ? members.contains(c.tag())
+                    : Hierarchies.withAncestors(before, c.tag()).contains(tag) -> true;
+            case Command.Depend c
+            when !PausedParts.isToRun(after, c.child())
+                    && Hierarchies.withAncestors(before, c.parent()).contains(tag) -> true;
             case Command.SetMode c when c.node().equals(owner.id) && c.mode() == NodeMode.STANDBY -> true;
             case Command.BeginLeave c when c.node().equals(owner.id) -> true;
             case Command.GiveUp c when members.contains(c.tag()) -> true; // judged when it was proposed
@@ -80,8 +87,21 @@ final class HealthyServicesStay implements Invariant {
                 after.isStopped()
                         || QuorumEnd.announcedBy(after).isPresent()
                         || wasAsked(before, after, tag, owner.id)
-                        || isByPolicy(after, tag, owner.id);
+                        || isByPolicy(after, tag, owner.id)
+                        || isForAPausedPart(after, tag, owner.id);
         };
+    }
+
+    /** A service leaves for a node that may run its failed critical part, and is restarted whole if a primary needs a paused part. */
+    private static boolean isForAPausedPart(ClusterState state, Tag tag, NodeId owner) {
+        var placement = state.placementOf(tag);
+        return placement.phase() == Phase.RELEASING
+                && placement.parts().paused(PartPause::holds).stream()
+                        .anyMatch(part -> owner.equals(placement.next())
+                                ? PausedParts.wouldStopAPrimary(state, part)
+                                : placement.failedOn().containsKey(owner)
+                                        && PausedParts.isCritical(state, part)
+                                        && Candidates.isAnotherLeft(state, Hierarchies.of(state, tag)));
     }
 
     /** Whether an earlier command asked for this move, which has been prepared since. */
@@ -114,7 +134,7 @@ final class HealthyServicesStay implements Invariant {
 
     private static boolean isByPolicy(ClusterState state, Tag tag, NodeId owner) {
         var hierarchy = Hierarchies.of(state, tag);
-        var root = Objects.requireNonNull(state.resources().get(hierarchy.name()));
+        var root = Objects.requireNonNull(state.resources().get(hierarchy.top()));
         var next = state.placementOf(tag).next();
         var returns = root.policy().switchback() == Switchback.AUTOMATIC
                 && next != null

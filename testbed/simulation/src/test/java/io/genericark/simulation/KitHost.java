@@ -228,7 +228,10 @@ final class KitHost {
             case RESTORE, RECOVER -> {
                 if (done) {
                     machine.remains.end(order.tag()); // it takes over what still runs
-                    machine.acting.set(order.tag(), RunningResources.Condition.WORKING);
+                    var isSick = machine.unhealthy.contains(order.tag()) || machine.unstartable.contains(order.tag());
+                    machine.acting.set(
+                            order.tag(),
+                            isSick ? RunningResources.Condition.BROKEN : RunningResources.Condition.WORKING);
                 }
             }
             case REMOVE -> {

@@ -49,6 +49,9 @@ final class Machine {
     /** The resources whose restore fails on this machine. */
     final Set<Tag> unstartable = new TreeSet<>();
 
+    /** The resources that start on this machine, and then do not work. */
+    final Set<Tag> unhealthy = new TreeSet<>();
+
     /** Whether every request of this machine to shut another one down is refused. */
     boolean mayNotFence;
     /** What the disk probe has last saved, and when. */

@@ -16,10 +16,13 @@ final class Maintainer {
     /** A random stream of its own, so that each seed without maintenance keeps its meaning. */
     private final Chance chance;
 
+    private final Chance partChance;
+
     Maintainer(World world, Operator operator) {
         this.world = world;
         this.operator = operator;
         chance = new Chance(world.plan.seed() ^ Plan.MAINTENANCE);
+        partChance = new Chance(world.plan.seed() ^ Plan.PARTS);
     }
 
     void start() {
@@ -33,9 +36,23 @@ final class Maintainer {
             var tags = List.copyOf(world.log.newest().resources().keySet());
             if (!world.isCalm() && !tags.isEmpty()) {
                 operator.ask(command(chance.pick(tags)));
+                if (world.managesParts && partChance.happens(0.4)) {
+                    operator.ask(partCommand(partChance.pick(tags)));
+                }
                 next();
             }
         });
+    }
+
+    private Command partCommand(Tag tag) {
+        var state = world.log.newest();
+        return switch (partChance.below(4)) {
+            case 0 -> new Command.RenameService(tag, new Tag("service" + partChance.below(3)));
+            case 1 ->
+                new Command.SetFailover(
+                        tag, state.policies().rules().failoverOf(tag).withCritical(false));
+            default -> Command.Restart.ofPart(state, tag, "");
+        };
     }
 
     private Command command(Tag tag) {

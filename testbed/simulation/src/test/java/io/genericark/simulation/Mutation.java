@@ -37,6 +37,8 @@ final class Mutation {
         var cables = PulledCables.SAFEGUARDS.get(removed);
         if (SickServiceRun.SAFEGUARDS.contains(removed)) {
             new SickServiceRun(seed, kept, Trace.none()).run(2 * SickServiceRun.HOUR);
+        } else if (PartsRun.SAFEGUARDS.contains(removed)) {
+            new PartsRun(seed, kept, Trace.none()).run();
         } else if (cables != null) {
             new PulledCables(cables, seed, kept, Trace.none()).run();
         } else if (copy == null) {
@@ -332,11 +334,11 @@ final class Mutation {
             case SILENT_STAY_ENDS,
                     SHORT_SILENCE_IS_TOLERATED,
                     FAILED_REPAIR_IS_NOT_REPEATED,
-                    REST_OUTLASTS_FAILED_PART,
-                    SEARCH_FOR_A_NODE_ENDS,
                     SLOW_START_KEEPS_ITS_TIME,
                     OLD_FAILURE_ALLOWS_FAILOVER ->
                 throw new IllegalArgumentException(removed + " needs a SickServiceRun");
+            case REST_OUTLASTS_FAILED_PART, SEARCH_FOR_A_NODE_ENDS ->
+                throw new IllegalArgumentException(removed + " needs a PartsRun");
             case JOIN_WHEN_ANSWERED,
                     LEASE_FROM_SEND,
                     RELEASE_AT_LEASE_END,

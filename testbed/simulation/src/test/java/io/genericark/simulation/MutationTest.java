@@ -102,6 +102,8 @@ class MutationTest {
             Map.entry(Safeguard.FAILED_REPAIR_IS_NOT_REPEATED, 0L),
             Map.entry(Safeguard.SLOW_START_KEEPS_ITS_TIME, 7L),
             Map.entry(Safeguard.OLD_FAILURE_ALLOWS_FAILOVER, 6L),
+            Map.entry(Safeguard.REST_OUTLASTS_FAILED_PART, 0L),
+            Map.entry(Safeguard.SEARCH_FOR_A_NODE_ENDS, 1_000_003L),
             Map.entry(Safeguard.STALL_DOES_NOT_COUNT, 0L),
             Map.entry(Safeguard.STALL_EXCUSE_ENDS, 0L),
             Map.entry(Safeguard.KIT_HOST_BACKS_OFF, 1L),

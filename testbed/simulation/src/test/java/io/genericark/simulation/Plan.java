@@ -85,6 +85,9 @@ record Plan(
     /** Selects the random stream for upgrades. */
     static final long UPGRADES = 0x7570;
 
+    /** Selects the random stream for failures and restarts of single parts. */
+    static final long PARTS = 0x70617274;
+
     static final long TRUE_STATES = 0x74727565;
 
     /** From this seed up to those with a store, clusters have nine nodes. */

@@ -12,6 +12,7 @@ import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;
+import io.genericark.core.state.PausedParts;
 import org.jspecify.annotations.Nullable;
 
 /** Whether every wanted resource works, on exactly the node that owns it, and every node has joined. */
@@ -116,7 +117,7 @@ final class SettledCheck {
             return tag + " is in maintenance";
         }
         var owner = placement.owner();
-        if (!resource.wanted() || placement.phase() != Phase.PLACED || owner == null) {
+        if (!PausedParts.isToRun(state, tag) || placement.phase() != Phase.PLACED || owner == null) {
             return tag + " is " + placement;
         }
         if (world.silent.affects(tag)) {

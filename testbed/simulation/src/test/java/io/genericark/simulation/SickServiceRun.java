@@ -42,8 +42,8 @@ final class SickServiceRun {
     private static final long USUAL_BOUND_NANOS = 75 * World.SECOND;
     private static final long STALL_NANOS = 15 * World.SECOND;
     private static final long SLOW_START_NANOS = 135 * World.SECOND;
-    /** No node fails, and days pass sooner with few heartbeats. */
-    private static final Timing RARE_HEARTBEATS = new Timing(10_000, 60_000, 500, 1_000);
+    /** Days pass sooner with few heartbeats. */
+    static final Timing RARE_HEARTBEATS = new Timing(10_000, 60_000, 500, 1_000);
 
     private static final Tag TAG = new Tag("a0");
 

@@ -127,6 +127,7 @@ class SimulationTest {
     private static World world(long seed, Trace trace) {
         var world = new World(Plan.of(seed), Safeguard.ALL, trace);
         world.kitsMislead = true;
+        world.managesParts = true;
         world.kitsDeclare = world.plan.seed() % 2 == 1;
         world.firstFormatLevel = FormatUpgrade.firstLevel(seed);
         return world;

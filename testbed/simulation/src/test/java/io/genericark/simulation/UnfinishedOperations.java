@@ -127,7 +127,7 @@ final class UnfinishedOperations {
             case CHANGED_PARAMETERS ->
                 ask(new Command.SetParameters(tag, new TreeMap<>(Map.of("port", "" + chance.below(3)))));
             case STOPPED_NODE -> world.machine(any).deliver(new NodeEvent.StopRequested());
-            case OLD_FAILURE -> failLongAgo(owner, Hierarchies.of(state, tag).name());
+            case OLD_FAILURE -> failLongAgo(owner, Hierarchies.of(state, tag).top());
         }
     }
 

@@ -143,6 +143,9 @@ final class World {
     /** Whether nodes buffer their progress reports and align their heartbeats. */
     boolean coalesces;
 
+    /** Whether the operator also restarts single parts, marks them as not critical, and renames services. The seeds of the mutations were found without that. */
+    boolean managesParts;
+
     /** Whether checks find a drift now and then. */
     boolean drifts = true;
 
@@ -381,7 +384,12 @@ final class World {
     }
 
     private void settle() {
-        var latest = agenda.now() + SETTLE_NANOS + deferredPausesNanos() + blockedPausesNanos() + moves.pauseNanos();
+        var latest = agenda.now()
+                + SETTLE_NANOS
+                + deferredPausesNanos()
+                + blockedPausesNanos()
+                + partPausesNanos()
+                + moves.pauseNanos();
         until(agenda.now() + log.newest().promisedTiming().promiseNanos()); // some nodes are about to suspect others
         while (agenda.now() < latest && !SettledCheck.is(this)) {
             startAll();
@@ -401,6 +409,14 @@ final class World {
                 .filter(local ->
                         local.state() instanceof LocalState.Blocked || local.state() instanceof LocalState.Stopping)
                 .mapToLong(local -> Placement.pauseMillis(local.attempts()) * 1_000_000)
+                .sum();
+    }
+
+    /** Each retry that an operator asks for doubles the next pause of a part. */
+    private long partPausesNanos() {
+        return log.newest().placements().values().stream()
+                .flatMap(placement -> placement.parts().pauses().values().stream())
+                .mapToLong(pause -> Placement.pauseMillis(pause.retries() + 1) * 1_000_000)
                 .sum();
     }
 
