@@ -98,6 +98,7 @@ class LogsIT {
                     "destinations = [{ type = command, command = [/bin/sh, \"-c\", \"cat >>%1$s/alerts; echo >>%1$s/alerts\"] }]"
                             .formatted(dir));
         }
+        awaitAnswer(owner, "kit list", "any program, by its command line"); // a first load may time out
         var secret = owner.home().resolve("secrets/shop");
         FileAccess.CURRENT.createDirectories(owner.home().resolve("secrets"), "rwx------");
         FileAccess.CURRENT.createFile(secret, "rw-------");
