@@ -147,7 +147,7 @@ class LoginShellsTest {
         requireProgram("bash", "bash");
         assertThat(candidates("ark cluster apply ")).isEmpty();
 
-        type("bash --norc", "source <(ark completion bash)\nark resource create db --kit web.sh \t\tp\t80\nexit\n");
+        type("bash --norc", "source <(ark completion bash)\nark resource create db --kit web.sh \t\tpo\t80\nexit\n");
 
         assertThat(dir.resolve("screen")).content().contains("(integer, required: where it listens)");
         assertThat(dir.resolve("ran")).hasContent("resource create db --kit web.sh port=80");
