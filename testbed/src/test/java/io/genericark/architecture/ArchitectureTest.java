@@ -58,6 +58,7 @@ class ArchitectureTest {
             "node.common.ResetAbility",
             "node.common.WatchdogTimeout",
             "node.execution.StandInFile", // for the unit
+            "node.files.FileCopier", // ark diff --copy
             "store.directory.",
             "systemd.");
 

@@ -18,6 +18,7 @@ import io.genericark.core.rules.candidates.Candidates;
 import io.genericark.core.rules.candidates.FailoverLimits;
 import io.genericark.core.rules.candidates.KitCompatibility;
 import io.genericark.core.rules.candidates.Maintenance;
+import io.genericark.core.rules.candidates.PlacementRetries;
 import io.genericark.core.rules.releases.FencedNodes;
 import io.genericark.core.rules.scheduler.AutomaticSwitchback;
 import io.genericark.core.rules.scheduler.BlockedReleases;
@@ -75,7 +76,7 @@ final class ServiceCommands {
             tx.info(c.tag(), MessageId.RESTORE_REQUESTED_ON_NODE, c.tag(), c.on());
         }
         var started = Hierarchies.withDescendants(tx.state(), c.tag());
-        PartialServices.retryNow(tx, hierarchy, started);
+        PlacementRetries.retryParts(tx, hierarchy, started);
         PartialServices.callOffBlockedRestarts(tx, hierarchy, started);
         ReleaseConfirmations.asked(tx, hierarchy);
         if (c.on() == null || c.on().equals(placement.owner())) {
@@ -196,7 +197,7 @@ final class ServiceCommands {
         var hierarchy = Preconditions.knownService(tx, c.tag());
         tx.asked.addAll(hierarchy.members());
         tx.placement(hierarchy, p -> askedAgain(p, Message.of("failures were cleared")));
-        PartialServices.retryNow(tx, hierarchy, hierarchy.members());
+        PlacementRetries.retryParts(tx, hierarchy, hierarchy.members());
         Handovers.forget(tx, hierarchy);
         PlannedMoves.clear(tx, hierarchy);
         ReleaseConfirmations.asked(tx, hierarchy);

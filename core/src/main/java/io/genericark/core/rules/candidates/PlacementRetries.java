@@ -5,16 +5,18 @@ import io.genericark.core.MessageId;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
+import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.PartPause.Stage;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Preconditions;
-import io.genericark.core.rules.scheduler.PartialServices;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Retries of a hierarchy that failed on every node that can take it: after a pause, which is twice as long each time.
@@ -53,13 +55,22 @@ public final class PlacementRetries {
                     ? first(state, hierarchy).isPresent()
                     : !Hierarchies.isInService(state, hierarchy, owner) && !Maintenance.holdsRetries(state, hierarchy);
             if (node.equals(owner)) {
-                PartialServices.retryNow(tx, hierarchy, hierarchy.members());
+                retryParts(tx, hierarchy, hierarchy.members());
             } else if (runsNowhere) {
                 var why = Message.of(MessageId.RETRIED_WITH_NETWORK, hierarchy.name(), node);
                 tx.placement(hierarchy, p -> owner == null ? p.cleared(node).withCause(why) : p.cleared(node));
                 tx.addEvent(Severity.INFO, hierarchy.name(), why);
             }
         }
+    }
+
+    /** Ends the wait of those of these resources that have failed while the rest of their hierarchy runs. */
+    public static void retryParts(ClusterTransaction tx, Hierarchy hierarchy, Set<Tag> tags) {
+        tx.placement(hierarchy).parts().pauses().forEach((tag, pause) -> {
+            if (pause.stage() == Stage.FAILED && tags.contains(tag)) {
+                tx.placement(hierarchy, p -> p.withParts(p.parts().with(tag, pause.at(Stage.RETRYING, tx.atMillis))));
+            }
+        });
     }
 
     public static void tryAgain(ClusterTransaction tx, Command.TryAgain c) {

@@ -202,15 +202,6 @@ public final class PartialServices {
         }
     }
 
-    /** Ends the wait of those of these resources that have failed. */
-    public static void retryNow(ClusterTransaction tx, Hierarchy hierarchy, Set<Tag> tags) {
-        tx.placement(hierarchy).parts().pauses().forEach((tag, pause) -> {
-            if (pause.stage() == Stage.FAILED && tags.contains(tag)) {
-                put(tx, hierarchy, tag, pause.at(Stage.RETRYING, tx.atMillis));
-            }
-        });
-    }
-
     /** Ends the restarts of these resources that a failed stop has blocked, so that the owner starts what it has stopped. */
     public static void callOffBlockedRestarts(ClusterTransaction tx, Hierarchy hierarchy, Set<Tag> tags) {
         var placement = tx.placement(hierarchy);
