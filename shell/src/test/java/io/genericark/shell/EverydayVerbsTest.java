@@ -117,8 +117,8 @@ class EverydayVerbsTest extends WithWebService {
         var snapshot = new ClusterSnapshot(cluster.state(), cluster.report(), 0);
 
         assertThat(Progress.toService(snapshot, new Tag("db"), null).text())
-                .contains("node-a: restore of db failed on node-a: disk is full", "Then: ark why db")
-                .containsOnlyOnce("failed on node-b")
+                .contains("node-a node-b: restore of db failed: disk is full", "Then: ark why db")
+                .containsOnlyOnce("disk is full")
                 .doesNotContain("{", "Next: ark why");
     }
 

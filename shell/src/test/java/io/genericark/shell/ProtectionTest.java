@@ -510,6 +510,8 @@ class ProtectionTest extends WithWebService {
                 .doesNotContain("a rehearsal, ");
 
         cluster.silence(A);
-        assertThat(ark("why web").out()).contains("not examined: node-a has not told the results of its rehearsals");
+        assertThat(ark("why web").out())
+                .contains("it is not known whether web is protected: node-a is silent")
+                .doesNotContain("a rehearsal, ");
     }
 }

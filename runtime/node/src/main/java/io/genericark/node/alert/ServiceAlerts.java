@@ -208,7 +208,10 @@ final class ServiceAlerts {
     /** The alert that ends an outage because the resource should no longer run, if this node lacks the outage's record. */
     static Alert unwanted(Alert begun, String tag, LogPoint point) {
         var text = Services.exists(point.state(), tag)
-                ? Diagnostic.error(staysStopped(tag, ""), Message.EMPTY, Message.of("ark resource start {}", tag))
+                ? Diagnostic.error(
+                        Message.of(MessageId.OUTAGE_ENDED_ON_REQUEST, tag),
+                        Message.EMPTY,
+                        Message.of("ark resource start {}", tag))
                 : Diagnostic.error(
                         Message.of(MessageId.OUTAGE_ENDED_BY_DELETION, tag),
                         Message.EMPTY,
