@@ -112,9 +112,24 @@ final class TentativeRun implements Time, NodeAccess.Transport {
     private synchronized boolean begin() {
         if (state == State.TENTATIVE) {
             state = State.BEGUN;
-            (held.isEmpty() ? List.of(new Printed(Printed.Destination.ERR, "")) : held).forEach(caller::print);
+            (held.isEmpty() ? List.of(new Printed(Printed.Destination.ERR, "")) : joined(held)).forEach(caller::print);
         }
         return state == State.BEGUN;
+    }
+
+    /** The client reads a reply whole before it prints it. With one for each line, a pager would hold up the node's thread. */
+    private static List<Printed> joined(List<Printed> outputs) {
+        var all = new ArrayList<Printed>();
+        var text = new StringBuilder();
+        for (var i = 0; i < outputs.size(); i++) {
+            var stream = outputs.get(i).stream();
+            text.append(outputs.get(i).text());
+            if (i + 1 == outputs.size() || outputs.get(i + 1).stream() != stream) {
+                all.add(new Printed(stream, text.toString()));
+                text.setLength(0);
+            }
+        }
+        return all;
     }
 
     /** Gives up the run in the node. Returns false if it has already begun. */

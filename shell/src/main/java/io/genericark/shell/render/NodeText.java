@@ -20,7 +20,7 @@ public final class NodeText {
     public static String of(ClusterSnapshot snapshot, NodeRow node, Page layout) {
         var page = new NodeText(layout);
         page.line("node", node.node());
-        page.line("state", layout.translate(word(node.shownState())) + (snapshot.hasQuorum() ? "" : "?"));
+        page.line("state", layout.translate(word(node, layout)) + (snapshot.hasQuorum() ? "" : "?"));
         page.line("role", layout.translate(node.role()));
         page.line("mode", layout.translate(word(node.mode())));
         if (!node.site().isEmpty()) {
@@ -74,5 +74,10 @@ public final class NodeText {
     /** A state or a mode for people. JSON and metrics call a drained node {@code standby}. */
     static String word(String state) {
         return state.equals("standby") ? "drained" : state;
+    }
+
+    /** In a pipe, a hiccup changes no word that scripts read. */
+    static String word(NodeRow node, Page page) {
+        return word(page.isTerminal() ? node.shownState() : node.state());
     }
 }

@@ -160,7 +160,7 @@ public final class StatusText {
         for (var node : status.nodes()) {
             var row = new ArrayList<Table.Cell>();
             row.add(cell(node.node()));
-            row.add(cell(markedIfUncertain(page.translate(NodeText.word(node.shownState()))), tone(node)));
+            row.add(cell(markedIfUncertain(page.translate(NodeText.word(node, page))), tone(node)));
             row.add(cell(page.translate(node.role())));
             if (hasSites) {
                 row.add(cell(node.site().isEmpty() ? "-" : node.site()));

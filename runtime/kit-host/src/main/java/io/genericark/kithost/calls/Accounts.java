@@ -3,11 +3,21 @@ package io.genericark.kithost.calls;
 import io.genericark.api.KitException;
 import io.genericark.process.Account;
 import io.genericark.process.Platform;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Finds the user that a script names. */
 public final class Accounts {
+    private static final Map<String, Account> LAST_FOUND = new ConcurrentHashMap<>();
+
     private Accounts() {}
+
+    /** Like {@link #toRunAs}, but without a new search for a user that it has found. A directory server that hangs must not fail a check. */
+    public static Optional<Account> lastFound(String user) throws KitException, InterruptedException {
+        Account known = LAST_FOUND.get(user);
+        return known != null ? Optional.of(known) : toRunAs(user);
+    }
 
     /** The account as which a program runs; empty for an empty name. */
     public static Optional<Account> toRunAs(String user) throws KitException, InterruptedException {
@@ -23,6 +33,7 @@ public final class Accounts {
                     "this node runs as user id " + own + ", and only root can switch users",
                     "run the node as root, or remove `user`");
         }
+        LAST_FOUND.put(user, account);
         return Optional.of(account);
     }
 

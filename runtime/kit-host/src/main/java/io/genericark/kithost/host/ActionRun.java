@@ -266,7 +266,8 @@ final class ActionRun {
             }
             context.readParameters(kit);
             Declaration declaration = declaration(kit);
-            context.runAs(Accounts.toRunAs(declaration.user().orElse("")));
+            String user = declaration.user().orElse("");
+            context.runAs(request.action() == KitAction.RESTORE ? Accounts.toRunAs(user) : Accounts.lastFound(user));
             context.surroundBy(declaration.surroundings());
             return Optional.empty();
         } catch (Throwable e) {

@@ -84,7 +84,7 @@ class LintTest {
         script("modules.js", "import fs from 'node:fs/promises';\nimport os from 'os';\nexport function restore() {}");
         script(
                 "int.js",
-                "export const kit = { type: 'daemon', parameters: { port: { type: 'int' } } }, restore = () => {};");
+                "export const kit = { type: 'daemon', parameters: { port: { type: 'port' } } }, restore = () => {};");
 
         var ready = Scratch.kits(directory, directory.resolve("no-plugins"), Set.of());
 
@@ -98,7 +98,7 @@ class LintTest {
                 .map(finding -> finding.diagnostic().sentence())
                 .singleElement()
                 .asString()
-                .contains("parameter port: type 'int' is unknown")
+                .contains("parameter port: type 'port' is unknown")
                 .doesNotContain("String: 1");
     }
 
