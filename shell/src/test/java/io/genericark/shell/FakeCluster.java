@@ -20,6 +20,7 @@ import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.history.AppliedCommand;
+import io.genericark.core.history.HistoryGap;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationId;
 import io.genericark.core.kit.KitReport;
@@ -80,6 +81,9 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     private long atMillis = 1_000_000;
     private Optional<RecordedHistory> recorded = Optional.empty();
     private volatile List<Diagnostic> ownProblems = List.of();
+
+    /** The times of which the answering node has no record, unlike the others. */
+    final List<HistoryGap> gaps = new ArrayList<>();
 
     /** The last request for operations. */
     AdminRequest.Operations askedForHistory = new AdminRequest.Operations("", "", 0, 0);
@@ -314,6 +318,15 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.DaemonOutput asked -> LogSamples.output(asked);
             case AdminRequest.Audit audit -> LogSamples.audit(audit);
             case AdminRequest.Measurements asked -> LogSamples.measurements(asked);
+            case AdminRequest.OperationsBetween asked ->
+                silent.contains(asked.node())
+                        ? noAnswer(asked.node())
+                        : new AdminReply.History(
+                                HistoryStory.operations().stream()
+                                        .filter(each -> each.overlaps(asked.fromMillis(), asked.untilMillis()))
+                                        .map(Operation::brief)
+                                        .toList(),
+                                List.of());
             case AdminRequest.ProtectionPeriods asked -> {
                 var recorded = protectionPeriods.getOrDefault(asked.node(), List.of());
                 yield new AdminReply.RecordedProtection(
@@ -474,9 +487,11 @@ public final class FakeCluster implements AdminService, AutoCloseable {
         return new AdminReply.History(
                 all.stream()
                         .skip(Math.max(0, all.size() - operations.count()))
+                        .filter(each ->
+                                gaps.stream().noneMatch(gap -> each.overlaps(gap.fromMillis(), gap.untilMillis())))
                         .map(Operation::brief)
                         .toList(),
-                List.of());
+                List.copyOf(gaps));
     }
 
     private static AdminReply operation(OperationId id) {

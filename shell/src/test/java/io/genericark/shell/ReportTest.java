@@ -3,12 +3,14 @@ package io.genericark.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.genericark.admin.AdminReply;
 import io.genericark.admin.ProtectionPeriod;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
 import io.genericark.core.MessageId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.history.HistoryGap;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.history.OperationResult;
@@ -19,6 +21,7 @@ import io.genericark.shell.render.Page;
 import io.genericark.shell.render.ReportText;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.FilledHistory;
 import io.genericark.shell.view.MonthReport;
 import io.genericark.shell.view.MonthReport.KnownHistory;
 import io.genericark.shell.view.MonthReport.Service;
@@ -71,7 +74,7 @@ class ReportTest extends WithWebService {
     }
 
     private static KnownHistory known(List<Operation> operations) {
-        return new KnownHistory(operations, 0);
+        return new KnownHistory(operations, 0, List.of());
     }
 
     private static MonthReport november(List<Operation> operations, long knownSinceMillis) {
@@ -80,7 +83,7 @@ class ReportTest extends WithWebService {
                 new ClusterSnapshot(seen.state(), seen.report(), SECOND_OF_DECEMBER),
                 NOVEMBER,
                 ZoneOffset.UTC,
-                new KnownHistory(operations, knownSinceMillis),
+                new KnownHistory(operations, 0, List.of(new HistoryGap(0, knownSinceMillis, "the node is new"))),
                 Map.of(),
                 List.of(),
                 List.of());
@@ -325,6 +328,29 @@ class ReportTest extends WithWebService {
                         "<p>&lt;script&gt;alert(1)&lt;/script&gt; &amp; more</p>",
                         "<td>failover of web from node-a to node-b: in service; node-a is lost</td>")
                 .doesNotContain("<script");
+    }
+
+    @Test
+    void whatThisNodeHasMissedComesFromAnother() {
+        var failover = first(OperationKind.FAILOVER);
+        var gap = new HistoryGap(failover.atMillis(), failover.endMillis(), "it has caught up from a snapshot");
+        var guessed = failover.withKind(OperationKind.RESTORE);
+        var own = new AdminReply.History(List.of(guessed), List.of(gap));
+
+        assertThat(FilledHistory.of(
+                        own, Map.of(gap, List.of(own, new AdminReply.History(List.of(failover), List.of())))))
+                .isEqualTo(new AdminReply.History(List.of(failover), List.of()));
+        assertThat(FilledHistory.of(own, Map.of(gap, List.of(own)))).isEqualTo(own);
+    }
+
+    @Test
+    void theReportNamesAGapOnlyIfNoOtherNodeFillsIt() {
+        cluster.gaps.add(new HistoryGap(1_000, 2_000, "it has caught up from a snapshot"));
+        assertThat(ark("history report").out()).doesNotContain("Operations may be missing");
+
+        cluster.silence(FakeCluster.A);
+
+        assertThat(ark("history report").out()).contains("Operations may be missing");
     }
 
     @Test

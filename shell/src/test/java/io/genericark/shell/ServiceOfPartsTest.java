@@ -88,6 +88,24 @@ class ServiceOfPartsTest extends WithWebService {
     }
 
     @Test
+    void theStatusOfOneServiceHasItsRowsUnderAGivenName() {
+        ok("service rename web hub");
+
+        assertThat(ok("status api -o json").out()).contains("\"name\":\"hub\"", "\"hierarchy\":\"hub\"");
+    }
+
+    @Test
+    void aServiceWhoseApplicationsAreAllStoppedDoesNotServe() {
+        ok("service rename web hub");
+        ok("resource stop web --yes");
+        assertThat(ok("status -o json").out()).contains("\"serving\":true");
+
+        ok("resource stop api --yes");
+
+        assertThat(ok("status -o json").out()).contains("\"serving\":false");
+    }
+
+    @Test
     void theStatusShowsAServiceThatRunsInPart() {
         ok("resource set api --policy critical=false");
         var placement = cluster.state().placementOf(API);

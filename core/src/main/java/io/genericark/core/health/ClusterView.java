@@ -59,9 +59,14 @@ public record ClusterView(ClusterState state, long nowMillis) {
                         .noneMatch(t -> isWanted(t) && !stateOf(t).inService());
     }
 
-    /** True when the resource that names the hierarchy is in service, with all else that is wanted. */
+    /**
+     * True when all that is wanted is in service, unless the resource that names the service is stopped, or an operator has stopped its last
+     * top resource. A part that was added and never started changes nothing.
+     */
     public boolean isServing(Hierarchy hierarchy, Placement placement) {
-        return inService(hierarchy, placement) && stateOf(hierarchy.name()).inService();
+        var isTopStopped = hierarchy.roots().stream().noneMatch(this::isWanted)
+                && hierarchy.roots().stream().anyMatch(state.policies().stops()::containsKey);
+        return inService(hierarchy, placement) && stateOf(hierarchy.name()).inService() && !isTopStopped;
     }
 
     /** About how long until a hierarchy that failed everywhere is retried; -1 when no retry is pending. */

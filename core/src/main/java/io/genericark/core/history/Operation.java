@@ -113,4 +113,9 @@ public record Operation(
                 .steps(steps.plus(later.steps.kept()))
                 .build();
     }
+
+    /** Whether it went on at some time between these two. */
+    public boolean overlaps(long fromMillis, long untilMillis) {
+        return atMillis <= untilMillis && (result.isOpen() || endMillis() >= fromMillis);
+    }
 }

@@ -59,11 +59,11 @@ public final class CutOffNode {
                 .toList();
     }
 
-    /** The failure of a resource that is paused, or not critical, would move nothing. */
+    /** The failure of a resource that is paused, or not critical, would move nothing. In a service that runs in part, the lowest one shows that any other node runs more. */
     private static Tag subject(ClusterState state, Hierarchy hierarchy) {
-        var running = hierarchy.members().stream()
-                .filter(tag -> PausedParts.isToRun(state, tag))
-                .toList();
+        var order = PausedParts.failed(state, hierarchy).isEmpty() ? hierarchy.members() : hierarchy.restoreOrder();
+        var running =
+                order.stream().filter(tag -> PausedParts.isToRun(state, tag)).toList();
         return Stream.concat(running.stream().filter(tag -> PausedParts.isCritical(state, tag)), running.stream())
                 .findFirst()
                 .orElse(hierarchy.key());
@@ -73,7 +73,7 @@ public final class CutOffNode {
     private static boolean canTake(ClusterState state, Hierarchy hierarchy, ClusterNode node) {
         return Candidates.obstacle(state, hierarchy, node.id()) == null
                 && node.problems().stream().noneMatch(problem -> problem.title().is(MessageId.CUT_OFF))
-                && !state.placementOf(hierarchy.key()).failedOn().containsKey(node.id());
+                && !PausedParts.wouldRunLessOn(state, hierarchy, node.id());
     }
 
     private static boolean isMonitored(@Nullable Resource resource) {

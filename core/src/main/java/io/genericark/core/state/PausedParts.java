@@ -63,6 +63,14 @@ public final class PausedParts {
         return !parts.failedOn(node).isEmpty() && parts.pauses().keySet().containsAll(parts.failedOn(node));
     }
 
+    /** Whether the service has failed on this node, in more than the parts that are down where it runs now. */
+    public static boolean wouldRunLessOn(ClusterState state, Hierarchy hierarchy, NodeId node) {
+        var placement = state.placementOf(hierarchy.key());
+        var there = placement.parts().failedOn(node);
+        return placement.failedOn().containsKey(node)
+                && (there.isEmpty() || !down(state, hierarchy).containsAll(there));
+    }
+
     public static boolean lacksCriticalPart(ClusterState state, Hierarchy hierarchy) {
         return failed(state, hierarchy).stream().anyMatch(tag -> isCritical(state, tag));
     }

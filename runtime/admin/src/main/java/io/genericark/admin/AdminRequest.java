@@ -82,6 +82,9 @@ public sealed interface AdminRequest {
      */
     record Operations(String tag, String node, long sinceMillis, int count) implements AdminRequest {}
 
+    /** The latest operations that went on in this time, as one node has recorded them. */
+    record OperationsBetween(NodeId node, long fromMillis, long untilMillis) implements ToNode {}
+
     /** The operations with this id, with their steps: more than one only if this node has been in several clusters. */
     record OneOperation(OperationId id) implements AdminRequest {}
 

@@ -76,6 +76,7 @@ public enum Permission {
             case AdminRequest.Logs _, AdminRequest.DaemonOutput _ -> READ;
             case AdminRequest.Audit _ -> READ;
             case AdminRequest.Measurements _ -> READ;
+            case AdminRequest.OperationsBetween _ -> READ;
             case AdminRequest.ProtectionPeriods _ -> READ;
             case AdminRequest.DrillRecording _ -> READ;
             case AdminRequest.Kits _ -> READ;

@@ -122,7 +122,7 @@ public enum Metric {
     SERVING(
             Kind.GAUGE,
             "ark_hierarchy_serving",
-            "1 if the resource that names the hierarchy is in service, with all others that are wanted, otherwise 0.",
+            "1 if all that is wanted is in service, and neither its last top resource nor the one that names it is stopped, otherwise 0.",
             "hierarchy"),
     PARTS_DOWN(
             Kind.GAUGE,

@@ -4,6 +4,7 @@ import io.genericark.admin.ProtectionPeriod;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.history.HistoryGap;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.history.OperationResult;
@@ -72,8 +73,9 @@ public record MonthReport(
             @Nullable BigDecimal availablePercent) {}
 
     /** @param sinceMillis earlier operations are missing; 0 if none are */
-    public record KnownHistory(List<Operation> operations, long sinceMillis) {
+    public record KnownHistory(List<Operation> operations, long sinceMillis, List<HistoryGap> gaps) {
         public KnownHistory {
+            gaps = List.copyOf(gaps);
             operations = List.copyOf(operations);
         }
     }
@@ -105,7 +107,9 @@ public record MonthReport(
         Hierarchies.all(snapshot.state())
                 .forEach(hierarchy -> members.put(hierarchy.name().value(), hierarchy.members()));
         var lifetimes = new Lifetimes(history.operations());
-        var known = Periods.between(Math.max(from, history.sinceMillis()), until);
+        var known = Periods.between(Math.max(from, history.sinceMillis()), until)
+                .without(Periods.of(
+                        history.gaps().stream().map(gap -> new Periods.Period(gap.fromMillis(), gap.untilMillis()))));
         return new MonthReport(
                 snapshot.state().cluster(),
                 month.toString(),

@@ -50,6 +50,17 @@ final class Periods {
                                 Math.min(own.untilMillis, each.untilMillis)))));
     }
 
+    Periods without(Periods other) {
+        var rest = new ArrayList<Period>();
+        var from = Long.MIN_VALUE;
+        for (var each : other.periods) {
+            rest.add(new Period(from, each.fromMillis));
+            from = each.untilMillis;
+        }
+        rest.add(new Period(from, Long.MAX_VALUE));
+        return within(of(rest.stream()));
+    }
+
     long millis() {
         return periods.stream()
                 .mapToLong(each -> each.untilMillis - each.fromMillis)

@@ -24,8 +24,7 @@ public record ProtectionTime(String name, long notProtectedMillis, long unknownM
     static List<ProtectionTime> of(
             ClusterState state, List<ProtectionPeriod> periods, Lifetimes lifetimes, Periods month) {
         var recordedNames = new TreeMap<Tag, Set<Tag>>();
-        Hierarchies.all(state)
-                .forEach(hierarchy -> recordedNames.put(hierarchy.name(), new TreeSet<>(hierarchy.members())));
+        Hierarchies.all(state).forEach(hierarchy -> recordedNames.put(hierarchy.name(), hierarchy.members()));
         periods.stream()
                 .flatMap(period -> period.notProtected().stream())
                 .filter(name -> !state.knows(name))
@@ -39,8 +38,10 @@ public record ProtectionTime(String name, long notProtectedMillis, long unknownM
                 .toList();
     }
 
-    /** @param names any member may have named the service at the time */
-    private static ProtectionTime of(Tag service, Set<Tag> names, List<ProtectionPeriod> periods, Periods existed) {
+    /** @param members any of them may have named the service at the time */
+    private static ProtectionTime of(Tag service, Set<Tag> members, List<ProtectionPeriod> periods, Periods existed) {
+        var names = new TreeSet<>(members);
+        names.add(service);
         var lacking = periods.stream().filter(period -> hasAny(period.notProtected(), names));
         var known = periods.stream()
                 .filter(period -> hasAny(period.notProtected(), names) || !hasAny(period.unknown(), names));

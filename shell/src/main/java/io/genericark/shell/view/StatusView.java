@@ -111,7 +111,8 @@ public record StatusView(
     public StatusView only(Hierarchy hierarchy) {
         var members = hierarchy.members().stream().map(Tag::value).toList();
         var others = resources.stream().map(ResourceRow::tag).collect(Collectors.toCollection(TreeSet::new));
-        members.forEach(others::remove);
+        hierarchies.forEach(row -> others.add(row.name()));
+        others.removeIf(hierarchy::isMeantBy);
         nodes.forEach(row -> others.remove(row.node()));
         var own =
                 problems.stream().filter(row -> !others.contains(row.subject())).toList();
@@ -123,7 +124,9 @@ public record StatusView(
                 epoch,
                 index,
                 nodes,
-                hierarchies.stream().filter(row -> members.contains(row.name())).toList(),
+                hierarchies.stream()
+                        .filter(row -> hierarchy.isMeantBy(row.name()))
+                        .toList(),
                 resources.stream().filter(row -> members.contains(row.tag())).toList(),
                 own,
                 store,
@@ -134,7 +137,7 @@ public record StatusView(
                         .filter(copy -> hierarchy.members().contains(copy.tag()))
                         .toList(),
                 protection.stream()
-                        .filter(row -> members.contains(row.hierarchy()))
+                        .filter(row -> hierarchy.isMeantBy(row.hierarchy()))
                         .toList());
     }
 

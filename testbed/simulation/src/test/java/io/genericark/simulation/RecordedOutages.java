@@ -129,7 +129,8 @@ final class RecordedOutages {
     private void meddleIfDown(Tag service) {
         var state = world.log.newest();
         var owner = state.placementOf(service).owner();
-        if (owner != null && state.statusOf(service, owner).state().inService()) {
+        var runs = owner != null && state.statusOf(service, owner).state().inService();
+        if (runs || !world.log.isLed()) { // without a leader, a cluster accepts no request
             return;
         }
         var part = new Tag(service + "-part");

@@ -14,6 +14,7 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.releases.FencedNodes;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.PausedParts;
 import java.util.Optional;
@@ -129,7 +130,8 @@ public final class FailoverLimits {
 
     /** The command line that starts the hierarchy on this node. */
     private static Message next(ClusterState state, Hierarchy hierarchy, NodeId to) {
-        return Remedies.start(Hierarchies.wantedTop(state, hierarchy), to).text();
+        var top = state.has(Feature.STABLE_NAMES) ? Hierarchies.wantedTop(state, hierarchy) : hierarchy.top();
+        return Remedies.start(top, to).text();
     }
 
     private static boolean isInService(ClusterState state, Hierarchy hierarchy) {

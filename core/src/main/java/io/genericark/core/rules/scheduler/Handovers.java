@@ -20,6 +20,7 @@ import io.genericark.core.rules.candidates.Maintenance;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
+import io.genericark.core.state.PausedParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -87,7 +88,7 @@ public final class Handovers {
                 .filter(node ->
                         doubt(state, hierarchy, node) != null || node.isCurrent(tried.getOrDefault(node.id(), -1L)))
                 .forEach(node -> declined.put(node.id(), node.incarnation()));
-        tx.placement(hierarchy, placement -> placement.withDeclined(declined));
+        tx.placement(hierarchy, placement -> placement.withDeclined(declined).cleared(to));
     }
 
     /**
@@ -162,7 +163,7 @@ public final class Handovers {
         if (obstacle != null) {
             return obstacle;
         }
-        if (state.placementOf(hierarchy.key()).failedOn().containsKey(node.id())) {
+        if (PausedParts.wouldRunLessOn(state, hierarchy, node.id())) {
             return Message.of("{} failed there", hierarchy.name());
         }
         var kits = KitCompatibility.of(state, hierarchy, node.id());

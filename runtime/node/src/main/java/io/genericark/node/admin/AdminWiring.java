@@ -40,8 +40,10 @@ public record AdminWiring(
                 monitoring.executor().kitHosts(),
                 checks.preflights(),
                 checks.probes());
+        var operations = new NodeHistory(node.self(), history);
         var answers = new OwnAnswers(
                 logs,
+                operations,
                 new DrillRecord(settings.runDir()),
                 monitoring.protection(),
                 checks,
@@ -58,8 +60,7 @@ public record AdminWiring(
         node.log().answerWith(peers::answer);
         kits.plugins().askPeersWith(peers::ask);
         var server = node.open(AdminServer.start(
-                settings.adminAccess(),
-                new NodeAdmin(this, new NodeHistory(node.self(), history), peers, logs.ofThisNode(), inspections)));
+                settings.adminAccess(), new NodeAdmin(this, operations, peers, logs.ofThisNode(), inspections)));
         WarmUp.schedule(node, monitoring.executor()::isGuarded, server::warmUp);
     }
 }

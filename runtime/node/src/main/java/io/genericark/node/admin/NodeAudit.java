@@ -138,6 +138,7 @@ final class NodeAudit {
                     AdminRequest.DaemonOutput _,
                     AdminRequest.Audit _,
                     AdminRequest.Measurements _,
+                    AdminRequest.OperationsBetween _,
                     AdminRequest.ProtectionPeriods _,
                     AdminRequest.DrillRecording _,
                     AdminRequest.Kits _,

@@ -34,6 +34,12 @@ final class NodeHistory {
                         .toList());
     }
 
+    AdminReply between(AdminRequest.OperationsBetween asked) {
+        var found = history.find(
+                operation -> operation.overlaps(asked.fromMillis(), asked.untilMillis()), Operation::brief, MOST);
+        return new AdminReply.History(found.operations(), found.gaps());
+    }
+
     private static boolean isWanted(Operation operation, AdminRequest.Operations asked) {
         var isRecent = operation.result().isOpen() || operation.endMillis() >= asked.sinceMillis();
         return isRecent

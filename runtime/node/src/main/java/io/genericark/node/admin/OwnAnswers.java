@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  */
 record OwnAnswers(
         NodeLogs logs,
+        NodeHistory history,
         DrillRecord drill,
         ProtectionWatch protection,
         ChecksWiring readiness,
@@ -39,6 +40,7 @@ record OwnAnswers(
             case AdminRequest.DaemonOutput asked -> logs.output(asked);
             case AdminRequest.Audit asked -> logs.audit(asked);
             case AdminRequest.Measurements asked -> logs.measurements(asked);
+            case AdminRequest.OperationsBetween asked -> history.between(asked);
             case AdminRequest.ProtectionPeriods asked -> protection.answer(asked);
             case AdminRequest.DrillRecording asked -> drill.read(asked.drill());
             case AdminRequest.KitEdits asked -> pushed.edits(asked);

@@ -15,13 +15,17 @@ import io.genericark.shell.render.ReportText;
 import io.genericark.shell.session.EachNode;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.FilledHistory;
 import io.genericark.shell.view.MonthReport;
 import io.genericark.shell.view.OperationRow;
 import io.genericark.shell.view.QuorumView;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,7 +49,7 @@ final class ReportCommand extends Subcommand implements Callable<Integer> {
         var snapshot = snapshot();
         var asked =
                 month(YearMonth.from(Instant.ofEpochMilli(snapshot.nowMillis()).atZone(zone)));
-        var history = ark().node()
+        var own = ark().node()
                 .history(new AdminRequest.Operations(
                         "", "", Math.max(0, MonthReport.begin(asked, zone)), HistoryCommand.MOST));
         var nodes = snapshot.state().nodes().values().stream()
@@ -57,6 +61,13 @@ final class ReportCommand extends Subcommand implements Callable<Integer> {
                 node -> ark().node()
                         .ofNode(new AdminRequest.Rehearsals(node), AdminReply.Rehearsed.class)
                         .days());
+        var others = new TreeSet<>(days.answers().keySet());
+        others.remove(snapshot.report().node());
+        var ofOthers = new HashMap<HistoryGap, Collection<AdminReply.History>>();
+        for (var gap : own.gaps()) {
+            ofOthers.put(gap, recorded(others, gap));
+        }
+        var history = FilledHistory.of(own, ofOthers);
         var caveats = caveats(snapshot, history, MonthReport.begin(asked.plusMonths(1), zone));
         if (beginsAfter(history, MonthReport.begin(asked.plusMonths(1), zone))) {
             caveats.add(Message.of(
@@ -88,17 +99,29 @@ final class ReportCommand extends Subcommand implements Callable<Integer> {
         return Exit.OK.code();
     }
 
-    /** A history is incomplete before the oldest operation of a full answer, and before the end of a gap that has no beginning. */
+    /** A history is incomplete before the oldest operation of a full answer, and in its gaps. */
     private static MonthReport.KnownHistory known(AdminReply.History history) {
         var operations = history.operations();
         var cutOff = operations.size() < HistoryCommand.MOST
                 ? 0
                 : operations.stream().mapToLong(Operation::endMillis).min().orElse(0);
-        var since = history.gaps().stream()
-                .filter(gap -> gap.fromMillis() == 0)
-                .mapToLong(HistoryGap::untilMillis)
-                .reduce(cutOff, Math::max);
-        return new MonthReport.KnownHistory(operations, since);
+        return new MonthReport.KnownHistory(operations, cutOff, history.gaps());
+    }
+
+    /** A node that does not answer leaves the gap open, which the report says. */
+    private Collection<AdminReply.History> recorded(Collection<NodeId> nodes, HistoryGap gap)
+            throws InterruptedException {
+        return EachNode.ask(
+                        nodes,
+                        node -> ark().node()
+                                .ofNode(
+                                        new AdminRequest.OperationsBetween(node, gap.fromMillis(), gap.untilMillis()),
+                                        AdminReply.History.class))
+                .answers()
+                .values()
+                .stream()
+                .filter(answer -> answer.operations().size() < HistoryCommand.MOST)
+                .toList();
     }
 
     private List<ProtectionPeriod> periods(NodeId node, long fromMillis, long untilMillis) {

@@ -133,7 +133,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         }
         if (plan) {
             allowOnly("--plan", ARGUMENT, "--plan", "--node");
-            return new ResourceChecks(ark(), node, tag()).plan().code();
+            return ofEachResource(ResourceChecks::plan).code();
         }
         if (aws && subject != null) {
             return withoutCluster(Path.of(subject)).code();
@@ -141,7 +141,22 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         if (store != null || timing != null || config != null || isDefinition()) {
             throw missing(subject == null ? "FILE" : "--aws", "ark doctor --aws FILE");
         }
-        return subject == null ? allResources() : withAdvice(new ResourceChecks(ark(), node, tag()).preflight());
+        return subject == null ? allResources() : withAdvice(ofEachResource(ResourceChecks::preflight));
+    }
+
+    private interface Check {
+        Exit run(ResourceChecks resource) throws InterruptedException;
+    }
+
+    /** The name of a service stands for all its resources. The first one that is not in order gives the exit code. */
+    private Exit ofEachResource(Check check) throws InterruptedException {
+        var state = ark().node().bareSnapshot().state();
+        var exit = Exit.OK;
+        for (var tag : state.isServiceName(tag()) ? Hierarchies.of(state, tag()).restoreOrder() : List.of(tag())) {
+            var next = check.run(new ResourceChecks(ark(), node, tag));
+            exit = exit == Exit.OK ? next : exit;
+        }
+        return exit;
     }
 
     /** Adds what no kit can see, because it follows from the definition. It does not affect the exit code. */

@@ -55,13 +55,13 @@ function health(status) {
 }
 
 /**
- * The services that are not wanted, or whose resource of the same name is not, with what still runs of each.
+ * The services that are not wanted, or whose application is stopped, with what still runs of each.
  * @param {Status} status
  */
 function stoppedServices(status) {
   const resources = new Map(status.resources.map((each) => [each.tag, each]));
   return status.hierarchies
-    .filter((each) => !each.serving && (resources.get(each.name)?.goal ?? each.wanted) !== 'IN_SERVICE')
+    .filter((each) => !each.serving && (each.inService || (resources.get(each.name)?.goal ?? each.wanted) !== 'IN_SERVICE'))
     .map(({ name, owner, members }) => ({
       name,
       owner,
