@@ -166,6 +166,9 @@ class LogsIT {
             Files.delete(node.home().resolve("alerts.conf"));
             Files.delete(node.home().resolve("scripts/command.js"));
         }
+        // the cluster's own service still acts under its epoch from before the adoption
+        assertThat(owner.ark("resource", "restart", cluster.tag().value(), "--yes"))
+                .contains("is in service on");
     }
 
     private static void print(Path dir, int part) throws IOException {
