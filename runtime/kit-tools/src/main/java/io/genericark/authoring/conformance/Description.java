@@ -42,11 +42,12 @@ final class Description {
     private static Optional<KitInfo> again(KitFixture fixture) throws Exception {
         TrialHost.Place place = fixture.place();
         try (TrialHost second = TrialHost.start(TrialHost.Place.of(
-                place.scripts(),
-                place.plugins(),
-                place.secrets(),
-                place.directory().resolve("second"),
-                place.python()))) {
+                        place.scripts(),
+                        place.plugins(),
+                        place.secrets(),
+                        place.directory().resolve("second"),
+                        place.python())
+                .only(place.wanted()))) {
             return KitChoice.find(second.ready(), fixture.kit().descriptor().name());
         }
     }
