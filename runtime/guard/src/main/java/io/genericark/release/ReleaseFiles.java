@@ -74,6 +74,11 @@ public final class ReleaseFiles {
         return file;
     }
 
+    /** Whether {@link #saveRequest} has written this file. */
+    public static boolean isRequest(Path file) {
+        return file.toString().endsWith(REQUEST);
+    }
+
     /** Discards the steps of a resource that is out of service. Repeatable. */
     public void remove(String tag) throws IOException {
         if (Files.exists(directory.resolve(fileName(tag)))) {

@@ -245,13 +245,31 @@ class ConformanceTest {
         var results = run(Subject.of("faulty", Map.of(), scripts, directory), ContractTests.all());
 
         assertThat(failed(results))
-                .contains("described", "remove-unknown", "restore-twice", "remove-twice", "secrets")
+                .contains("described", "remove-unknown", "restore-twice", "remove-twice")
                 .doesNotContain(
                         "let-go", "bad-parameters", "check-stopped", "restore", "restore-again", "nothing-left");
         assertThat(failure(results, "described").text()).contains("summary");
         assertThat(failure(results, "restore-twice").text()).contains("it is there already");
 
-        assertThat(failure(results, "secrets").text()).contains("password", "log");
+        assertThat(failed(results))
+                .as("the log masks the password, and the request of the forced stop is ark's own file")
+                .doesNotContain("secrets");
+    }
+
+    @Test
+    void aPasswordInTheArgumentsOfAProgramIsFound() throws Exception {
+        var scripts = Files.createDirectories(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("leaky.js"), """
+            export const kit = { type: 'external', parameters: { password: { type: 'text' } } };
+            export function restore(ctx) {
+              if (ctx.parameters.password) ctx.exec(['sh', '-c', 'sleep 2; true', ctx.parameters.password]);
+            }
+            export function remove() {}
+            """);
+
+        var results = run(Subject.of("leaky", Map.of(), scripts, directory), ContractTests.all());
+
+        assertThat(failure(results, "secrets").text()).contains("password", "argument");
     }
 
     @Test

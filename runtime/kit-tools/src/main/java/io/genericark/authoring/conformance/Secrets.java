@@ -7,6 +7,7 @@ import io.genericark.authoring.conformance.ContractTest.Broken;
 import io.genericark.authoring.conformance.ContractTest.NotTried;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.release.ReleaseFiles;
 import io.genericark.text.Passwords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,7 +63,8 @@ final class Secrets {
         }
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : (Iterable<Path>) files.filter(Files::isRegularFile)::iterator) {
-                if (text(file).contains(secret.getValue())) {
+                // ark itself saves the parameters for a forced stop, which is no fault of the kit
+                if (!ReleaseFiles.isRequest(file) && text(file).contains(secret.getValue())) {
                     throw new Broken(
                             "the value of " + secret.getKey() + " was written to " + directory.relativize(file)
                                     + " (the output of actions and the release steps are kept in files)",
